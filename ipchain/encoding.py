@@ -42,7 +42,7 @@ def encode_trimmed(value: Any) -> bytes:
     return _ENCODER.encode(fields)
 
 
-def without_empty(value: Any, added_fields: Container[str]) -> tuple[Any, ...]:
+def trim_empty_fields(value: Any, added_fields: Container[str]) -> tuple[Any, ...]:
     """Return the tag and fields of an array-like struct, without trailing fields that are empty and in `added_fields`.
 
     A struct that is nested in another can thus gain fields too.
@@ -79,7 +79,7 @@ def decode(raw: bytes, kind: type[Value], encoding: Callable[[Any], bytes] = _EN
     return value
 
 
-def decode_under(verb: str, raw: bytes, kinds: Mapping[str, type[Value]]) -> Value:
+def decode_by_verb(verb: str, raw: bytes, kinds: Mapping[str, type[Value]]) -> Value:
     """Decode the bytes as the type that belongs to this verb. Raises EncodingError."""
     kind = kinds.get(verb)
     if kind is None:

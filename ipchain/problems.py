@@ -15,7 +15,7 @@ from ipchain.errors import IpchainError
 from ipchain.structs import replaceable
 from ipchain.suggestions import format_short_list
 
-MOST_PROBLEMS: Final = 20
+MAX_PROBLEMS_SHOWN: Final = 20
 """The maximum number of problems shown at once. More would push the first off the screen."""
 
 _LINES_BEFORE: Final = 2
@@ -25,13 +25,13 @@ _COLUMNS_BEFORE_MARKER: Final = 60
 _MAX_ERRORS_IN_PARAGRAPH: Final = 8
 _MAX_CORRECTED_LINE_LENGTH: Final = 1_000
 
-OPTION: Final = "--set"
+OVERRIDE_SOURCE: Final = "--set"
 """The `Source.name` of a value that was overridden on the command line."""
 
-IGNORED: Final = "W621"
+IGNORED_OPTION_CODE: Final = "W621"
 """The code of the advice that an option or change has no effect. Whoever loads a scenario for a user shows it."""
 
-SPELLING: Final = "W607"
+SPELLING_CODE: Final = "W607"
 """The code of the advice on another accepted spelling. The file is valid, so `--strict` lets it pass."""
 
 _NAME_ERROR_CODES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
@@ -259,12 +259,12 @@ def has_errors(problems: Iterable[Problem]) -> bool:
 
 
 def render(problems: Sequence[Problem]) -> str:
-    """Format problems for people: at most `MOST_PROBLEMS` paragraphs with their corrected lines, then the count."""
+    """Format at most `MAX_PROBLEMS_SHOWN` problems with their corrected lines, and then the count."""
     problems = _merge_repeated_names(problems)
     groups = _group_for_display(problems)
     # Advice must not crowd out errors.
     errors_first = sorted(range(len(groups)), key=lambda index: groups[index][0].severity == "advice")
-    visible_groups = [groups[index] for index in sorted(errors_first[:MOST_PROBLEMS])]
+    visible_groups = [groups[index] for index in sorted(errors_first[:MAX_PROBLEMS_SHOWN])]
 
     # Each correction has all edits of its lines, and is shown once: after the last error that it concerns.
     corrections_by_group: list[list[list[Edit]]] = [[] for _ in visible_groups]
@@ -312,7 +312,7 @@ def _group_for_display(problems: Iterable[Problem]) -> list[list[Problem]]:
     spellings: dict[str, list[Problem]] = {}
     groups: list[list[Problem]] = []
     for problem in problems:
-        if problem.code == SPELLING and not problem.advice:
+        if problem.code == SPELLING_CODE and not problem.advice:
             spellings.setdefault(problem.file, []).append(problem)
         elif groups and _belongs_to_group(groups[-1], problem):
             groups[-1].append(problem)
@@ -348,7 +348,7 @@ def _format_group(group: Sequence[Problem]) -> str:
     first = group[0]
     if len(group) == 1:
         return first.text()
-    if first.code == SPELLING:
+    if first.code == SPELLING_CODE:
         return "\n".join(_format_spellings(group))
 
     lines = [f"{error.heading}; {error.note}" if error.note else error.heading for error in group]
@@ -370,10 +370,10 @@ def _format_spellings(advice: Sequence[Problem]) -> Iterator[str]:
     by_message: dict[str, list[Problem]] = {}
     for problem in advice:
         by_message.setdefault(problem.message, []).append(problem)
-    for first, *repeats in list(by_message.values())[:MOST_PROBLEMS]:
+    for first, *repeats in list(by_message.values())[:MAX_PROBLEMS_SHOWN]:
         yield f"{first.heading} ({len(repeats) + 1} times)" if repeats else first.heading
-    if len(by_message) > MOST_PROBLEMS:
-        yield f"... and {len(by_message) - MOST_PROBLEMS} more spellings."
+    if len(by_message) > MAX_PROBLEMS_SHOWN:
+        yield f"... and {len(by_message) - MAX_PROBLEMS_SHOWN} more spellings."
 
 
 def _group_by_lines(edits: Iterable[Edit]) -> list[list[Edit]]:
@@ -420,7 +420,7 @@ def _format_correction(edits: Sequence[Edit]) -> str:
     corrected += original[copied_until:]
     lines = [printable(line) for line in corrected.split("\n") if line.strip()]
 
-    if source.name == OPTION:
+    if source.name == OVERRIDE_SOURCE:
         target = "the value of the option"
     elif first_line == last_line:
         target = f"line {first_line}"

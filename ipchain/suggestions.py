@@ -195,7 +195,7 @@ _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
 """Dealings that the registers lack, with the beginnings of their words. A similar spelling would mislead."""
 
 
-def nearest(word: str, known: Iterable[str]) -> str | None:
+def find_nearest_word(word: str, known: Iterable[str]) -> str | None:
     """The known word that was probably meant, or None."""
     words = list(dict.fromkeys(known))
     return find_synonym(word, words) or _find_similar(word, words)
@@ -221,7 +221,7 @@ def _find_similar(word: str, known: Sequence[str]) -> str | None:
 def did_you_mean(word: str, known: Iterable[str]) -> str:
     """The suggestion beside a marker; empty if nothing is near."""
     words = list(known)
-    meant = nearest(word, words)
+    meant = find_nearest_word(word, words)
     for dealing, stems in _NOT_MODELLED.items():
         # The user's own names may have such a stem.
         if _normalise(word).startswith(stems) and not any(stem in _normalise(meant or "") for stem in stems):

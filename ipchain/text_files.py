@@ -13,7 +13,7 @@ BYTE_ORDER_MARKS: Final = (
 )
 
 
-def encoding_shown(raw: bytes) -> str:
+def detect_encoding(raw: bytes) -> str:
     """Detect the encoding from a byte order mark, or from a zero byte in a first character of UTF-16; else empty."""
     for mark, encoding in BYTE_ORDER_MARKS:
         if raw.startswith(mark):
@@ -23,9 +23,9 @@ def encoding_shown(raw: bytes) -> str:
     return "utf-16-be" if raw[:1] == b"\0" else ""
 
 
-def text_in(raw: bytes, otherwise: str = "utf-8") -> str:
+def decode_text(raw: bytes, otherwise: str = "utf-8") -> str:
     """Decode in the detected encoding, else as UTF-8, else as `otherwise`. Invalid bytes become U+FFFD."""
-    detected = encoding_shown(raw)
+    detected = detect_encoding(raw)
     try:
         return raw.decode(detected or "utf-8").removeprefix("\ufeff")
     except UnicodeDecodeError:

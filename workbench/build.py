@@ -27,9 +27,9 @@ import front
 import gallery
 from jinja2 import Template
 
-from ipchain.report.page.alone import picture_frame
+from ipchain.report.page.alone import render_picture_frame
 from ipchain.version import RECORDED_DIGEST, code_sha256
-from ipchain.workbench.description import describe
+from ipchain.workbench.description import describe_format
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent
@@ -198,14 +198,14 @@ def assemble(parts: dict[str, Path]) -> None:
     for name in PYTHON:
         shutil.copytree(parts[name], SITE, dirs_exist_ok=True)
     shutil.copy(MODULES / "pyodide" / "pyodide.asm.wasm", SITE)
-    (SITE / "picture.html").write_text(picture_frame(), encoding="utf-8")
+    (SITE / "picture.html").write_text(render_picture_frame(), encoding="utf-8")
     subprocess.run(("npm", "run", "--silent", "bundle"), cwd=HERE, check=True)
 
     questions = []
     for question in (one for one in gallery.questions() if one in parts):
         questions.append(json.loads((parts[question] / "question.json").read_bytes()))
         shutil.copytree(parts[question], SITE, dirs_exist_ok=True, ignore=shutil.ignore_patterns("*.json"))
-    site = {**describe(), "questions": questions, "front": front.write(SITE, gallery.questions())}
+    site = {**describe_format(), "questions": questions, "front": front.write(SITE, gallery.questions())}
     # Browsers keep files for a while. With this in every address, they never mix two builds.
     site["build"] = hashlib.sha256(f"{_digest(SITE)}{site}".encode()).hexdigest()[:12]
     script = f"var SITE = {json.dumps(site, ensure_ascii=False, separators=(',', ':'))};\nvar STORIES = {{}};\n"

@@ -10,11 +10,11 @@ import msgspec
 from msgspec.structs import replace
 
 import ipchain
-from ipchain.interop.certificate_file import certificate_text, read_certificate
-from ipchain.report.findings.briefing import briefing
-from ipchain.report.findings.shown import figure_style, shown
-from ipchain.scenario.files import shipped
-from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, section
+from ipchain.interop.certificate_file import format_certificate, read_certificate
+from ipchain.report.findings.briefing import render_briefing
+from ipchain.report.findings.shown import localize_findings, read_figure_css
+from ipchain.scenario.files import find_shipped_folder
+from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, load_section
 
 STARTERS = Path(__file__).resolve().parent / "starters"
 STREAM_OF_GROUP = {"advice": "governance", "governance": "governance", "rights": "use-cases", "use-cases": "use-cases"}
@@ -35,9 +35,9 @@ steps:
 def write(folder: Path, questions: Iterable[str]) -> dict[str, object]:
     """Add the briefings and the figures' style to the folder, and return `SITE.front`. Questions are `group/name`s."""
     for language in LANGUAGES:
-        (folder / f"briefing.{language}.html").write_bytes(briefing(language))
+        (folder / f"briefing.{language}.html").write_bytes(render_briefing(language))
     with (folder / "style.css").open("a", encoding="utf-8") as style:
-        style.write(figure_style())
+        style.write(read_figure_css())
     return {
         "findings": {language: _findings(language) for language in LANGUAGES},
         "streams": streams(questions),
@@ -48,7 +48,7 @@ def write(folder: Path, questions: Iterable[str]) -> dict[str, object]:
 
 def _findings(language: Language) -> object:
     """With each figure as a tree, since the page takes no text for markup."""
-    whole = msgspec.to_builtins(shown(language))
+    whole = msgspec.to_builtins(localize_findings(language))
     for finding in (one for stream in whole["streams"] for one in stream["findings"]):
         finding["figure"] = _tree(ET.fromstring(finding["figure"]))  # noqa: S314 - our own drawing
     return whole
@@ -61,9 +61,9 @@ def _tree(element: ET.Element) -> object:
 
 def streams(questions: Iterable[str]) -> dict[str, str]:
     """The stream of each question: that of the index, else that of a finding that cites it, else that of its group."""
-    index = (shipped("scenarios") / "README.md").read_text(encoding="utf-8")
+    index = (find_shipped_folder("scenarios") / "README.md").read_text(encoding="utf-8")
     rows = re.findall(r"/([\w-]+)\.\w+\.yaml\) \|.*\| ([a-z ]+)$", index, re.MULTILINE)
-    known = shown(ENGLISH).streams
+    known = localize_findings(ENGLISH).streams
     cited = {name: one.id for one in reversed(known) for finding in one.findings for name in finding.scenarios}
     listed = {name: one.id for name, word in rows for one in known if one.id.endswith(word.replace(" ", "-"))}
     return {
@@ -75,7 +75,7 @@ def streams(questions: Iterable[str]) -> dict[str, str]:
 def starters() -> dict[str, str]:
     """The shortest story for each question, in the order of the questions' sentences."""
     texts = {file.stem: file.read_text(encoding="utf-8") for file in STARTERS.glob("*.yaml")}
-    sentences = list(section(ENGLISH, "workbench-front"))
+    sentences = list(load_section(ENGLISH, "workbench-front"))
     return {key: texts[key] for key in sorted(texts, key=lambda key: sentences.index(f"start-{key}"))}
 
 
@@ -86,5 +86,5 @@ def certificates() -> dict[str, str]:
         example, keys = written.path.read_bytes(), written.keys_path.read_bytes()
     file = read_certificate(example)
     owners = tuple(("mallory", *share) for _, *share in file.extract.owners)
-    forged = certificate_text(replace(file, extract=replace(file.extract, owners=owners)))
+    forged = format_certificate(replace(file, extract=replace(file.extract, owners=owners)))
     return {"example": example.decode(), "forged": forged.decode(), "keys": keys.decode()}

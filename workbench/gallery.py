@@ -10,7 +10,13 @@ import msgspec
 from msgspec import structs
 
 from ipchain.names import SECOND
-from ipchain.scenario.files import find, indexed, is_needs, shipped_needs, shipped_scenarios
+from ipchain.scenario.files import (
+    find_scenario,
+    is_needs_file,
+    list_shipped_needs,
+    list_shipped_scenarios,
+    order_by_index,
+)
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.needs.reading import load_needs
@@ -26,13 +32,13 @@ SHORT_TEXT: Final = 16
 
 def questions() -> dict[str, str]:
     """Every shipped scenario and needs file as `group/name` with its topic, in the order of their index."""
-    return indexed(name for name, _ in (*shipped_scenarios(), *shipped_needs()))
+    return order_by_index(name for name, _ in (*list_shipped_scenarios(), *list_shipped_needs()))
 
 
 def is_slow(question: str) -> bool:
     """True for a comparison and for advice."""
-    found = find(question)
-    return is_needs(found) or b"\ncompare:" in found.raw
+    found = find_scenario(question)
+    return is_needs_file(found) or b"\ncompare:" in found.raw
 
 
 def _is_heavy(story: Scenario) -> bool:
@@ -46,8 +52,8 @@ def answer(question: str, seeds: int, folder: Path) -> None:
 
     The folder gets `question.json` for the front page, `stories/<name>.js` with the switches, and the reports.
     """
-    found = find(question)
-    story = None if is_needs(found) else load(question)
+    found = find_scenario(question)
+    story = None if is_needs_file(found) else load(question)
     files, text = dict(story.beside if story else ()), found.raw.decode()
     workbench = Workbench(with_causes=True)
     reply = workbench.play(found.name, text, files, seeds)

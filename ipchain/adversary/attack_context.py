@@ -71,15 +71,15 @@ class AttackContext:
     @property
     def among(self) -> MembersRef:
         """The members that decide the next block."""
-        from ipchain.office.equivocation_detector import current_members  # noqa: PLC0415 - loads the whole office
+        from ipchain.office.equivocation_detector import find_current_members  # noqa: PLC0415 - loads the whole office
 
-        return current_members(self.settings, self.honest)
+        return find_current_members(self.settings, self.honest)
 
     def kind_of(self, message: Message) -> MessageKind:
         """Look up the message's type in the message table."""
         return self.message_table.kinds.get(type(message), UNKNOWN_KIND)
 
-    def is_for(self, message: Message, *roles: Role) -> bool:
+    def has_role(self, message: Message, *roles: Role) -> bool:
         """Return whether the message has one of these roles. A proposal counts only if it carries a batch."""
         kind = self.message_table.kinds.get(type(message))
         if kind is None or kind.role not in roles:
@@ -94,7 +94,7 @@ class AttackContext:
         own_signature = self.signer.sign(self.message_table.purpose, kind.signs(message, self.among))
         return bool(field_of(message, kind.signature) == own_signature)
 
-    def gets_conflicting(self, office: OfficeId) -> bool:
+    def receives_conflicting(self, office: OfficeId) -> bool:
         """Return whether the office is in the half of the honest offices that receives the conflicting messages."""
         return office in self._deceived_offices
 
@@ -102,7 +102,7 @@ class AttackContext:
         """Sign the message again with this office's key."""
         return signed(message, self.kind_of(message), self.among, self.signer, self.message_table.purpose)
 
-    def contrary(self, message: Message) -> Message | None:
+    def make_conflicting_message(self, message: Message) -> Message | None:
         """Make a conflicting message with a valid signature. None if the message is forwarded or makes no choice.
 
         The last result is cached, so that all receivers of a broadcast get the same message.
@@ -116,7 +116,7 @@ class AttackContext:
         kind = self.kind_of(message)
         batch = kind.batch(message)
         if batch is not None:
-            return self.signed(kind.with_batch(message, other_batch(batch)))
+            return self.signed(kind.with_batch(message, make_conflicting_batch(batch)))
         if not kind.choice:
             return None
 
@@ -125,14 +125,14 @@ class AttackContext:
         return self.signed(with_field(message, kind.choice, other_choice))
 
 
-def other_batch(batch: Batch) -> Batch:
+def make_conflicting_batch(batch: Batch) -> Batch:
     """Make another valid batch: drop the last entry, or use a later time if there is at most one entry."""
     if len(batch.entries) > 1:
         return Batch(batch.proposer, batch.proposed_at, batch.entries[:-1])
     return Batch(batch.proposer, batch.proposed_at + 1, batch.entries)
 
 
-def garbled(message: Message) -> bytes:
+def make_invalid_signature(message: Message) -> bytes:
     """Make an invalid signature of 64 bytes, different for every message."""
     return digest(encode(message)) * 2
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from ipchain.consensus.core import Core, CoreContext
 from ipchain.encoding import digest_of
-from ipchain.identity.keys import Signer, Verifier, forged_one_by_one
+from ipchain.identity.keys import Signer, Verifier, find_forged_one_by_one
 from ipchain.names import Height, OfficeId, Signature
 
 
@@ -37,7 +37,7 @@ class BlankSignatures:
         self._statements[blank] = None
         return blank
 
-    def fills(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
+    def bind_blank(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """Return whether the signature is this office's blank for the statement. An unused blank is bound to it now."""
         if type(signature) is not bytes or signature not in self._statements or self.signed_by[signature] != office:
             return False
@@ -72,12 +72,12 @@ class _BlankAcceptingVerifier:
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         if self.verifier.verify(office, purpose, statement, signature):
             return True
-        return self.blanks.fills(office, purpose, statement, signature)
+        return self.blanks.bind_blank(office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
         return _BlankAcceptingVerifier(self.verifier.about(height), self.blanks)

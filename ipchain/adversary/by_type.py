@@ -17,15 +17,23 @@ from typing import Any, Final, NamedTuple
 
 from ipchain.adversary.attack_context import AttackContext, OutgoingMessage
 from ipchain.adversary.blank_signatures import BlankSignatures
-from ipchain.adversary.forger import Forger, aligned, bare, batch_of, batches_in, has_locks, numbered_like
+from ipchain.adversary.forger import (
+    Forger,
+    align_proof_numbers,
+    clear_optional_fields,
+    copy_numbers,
+    find_claimed_batch,
+    has_locks,
+    list_batches,
+)
 from ipchain.adversary.message_parts import (
     Path,
-    claims,
+    find_claim_values,
+    find_proofs,
+    find_vote_types,
+    is_decodable,
     is_plain,
-    keeps_to_types,
-    parts,
-    proofs,
-    votes_among,
+    list_parts,
     walk,
     with_part,
 )
@@ -43,7 +51,7 @@ _MAX_TEMPLATES: Final = 12
 _ATTEMPTS_WITH_LOCKS: Final = 12
 
 
-class Liar:
+class TypeDrivenAttack:
     """The base of one behaviour of one office. By itself, it only joins the votes for batches that it has forged.
 
     `says`, `hears` and `answers` are the hooks of a `Behaviour`. `chance` is the behaviour's random stream; `plain` and
@@ -62,7 +70,7 @@ class Liar:
         self._wire_types = wire_types(context.settings.plugin)
         self.plain = set(filter(is_plain, self._wire_types))
         self._handled_types = self._wire_types.keys() - (set() if self.minds_plain else self.plain)
-        self.votes = votes_among(tuple(self._wire_types))
+        self.votes = find_vote_types(tuple(self._wire_types))
         self._recent_claims: deque[tuple[object, ...]] = deque(maxlen=16)
 
     def says(self, _context: AttackContext, now: Micros, outbox: Outbox) -> Outbox:
@@ -79,7 +87,7 @@ class Liar:
 
     def hears(self, _context: AttackContext, _sender: OfficeId, message: Message) -> Message | None:
         """Drop an incoming vote while the behaviour ignores votes (`OnReceive`)."""
-        return None if self.is_deaf_to_votes() and type(self._unwrap(message)) in self.votes else message
+        return None if self.is_ignoring_votes() and type(self._unwrap(message)) in self.votes else message
 
     def answers(self, _context: AttackContext, sender: OfficeId, message: Message) -> Outbox:
         """Respond to a message from an honest office (`Reply`)."""
@@ -99,7 +107,7 @@ class Liar:
         """Return what to send in response to an honest office's message. Subclasses override this."""
         return ()
 
-    def is_deaf_to_votes(self) -> bool:
+    def is_ignoring_votes(self) -> bool:
         """Return whether incoming votes must be hidden from the wrapped honest office."""
         return False
 
@@ -115,22 +123,22 @@ class Liar:
         """Broadcast another office's message as this office's own, unless its claim was seen recently."""
         if not self.is_news(message):
             return ()
-        return self.posted(self.forger.adopted(message, sender), self.context.others)
+        return self.address_forgery(self.forger.adopted(message, sender), self.context.others)
 
-    def posted(self, forgery: Any, receivers: Iterable[OfficeId], after_us: Micros = 0) -> Outbox:
+    def address_forgery(self, forgery: Any, receivers: Iterable[OfficeId], after_us: Micros = 0) -> Outbox:
         """Address the forgery to these offices. Send nothing if they could not decode it."""
-        if not keeps_to_types(forgery):
+        if not is_decodable(forgery):
             return ()
         message = self._wire_types[type(forgery)](forgery)
         return [OutgoingMessage(receiver, message, after_us, is_false=True) for receiver in receivers]
 
-    def some(self, offices: Sequence[OfficeId]) -> Sequence[OfficeId]:
+    def pick_receivers(self, offices: Sequence[OfficeId]) -> Sequence[OfficeId]:
         """Pick receivers at random: any subset, the half that all Byzantine offices deceive, or all."""
         variant = self.chance.below(4)
         if variant == 0:
             return self.chance.sample(offices, self.chance.between(1, len(offices)))
         if variant == 1:
-            return [office for office in offices if self.context.gets_conflicting(office)]
+            return [office for office in offices if self.context.receives_conflicting(office)]
         return list(offices)
 
     def _unwrap(self, message: Message) -> Any:
@@ -149,7 +157,7 @@ def _names_any_batch(message: object, digests: set[bytes]) -> bool:
     return False
 
 
-class Forges(Liar):
+class ForgeryAttack(TypeDrivenAttack):
     """Sends forgeries ahead of its messages. The genuine message follows, so that the office stays in the protocol."""
 
     def __init__(self, change: Callable[[Forger, Any], Any], *base_arguments: Any) -> None:
@@ -188,16 +196,16 @@ class Forges(Liar):
             return ()
 
         # A forgery with the genuine batch does no harm, and whoever accepts it ignores the next.
-        has_genuine_batch = batches_in(forgery)[:1] == batches_in(message)[:1]
+        has_genuine_batch = list_batches(forgery)[:1] == list_batches(message)[:1]
         if has_genuine_batch and (has_locks(message) or self.chance.happens(3, 4)):
             forgery = forger.with_other_batch(forgery)
-        for extra_change in (forger.with_later_lock, forger.shuffled, aligned):
+        for extra_change in (forger.with_later_lock, forger.with_shuffled_lists, align_proof_numbers):
             if self.chance.happens(1, 3):
                 forgery = extra_change(forgery)
-        return self.posted(forger.signed(forgery), self.some(receivers))
+        return self.address_forgery(forger.signed(forgery), self.pick_receivers(receivers))
 
 
-class Varies(Forges):
+class MutationAttack(ForgeryAttack):
     """Also forges some of the messages that it receives, as its own or in their sender's name."""
 
     minds_plain = True
@@ -210,13 +218,13 @@ class Varies(Forges):
 
         variant = self.chance.below(4)
         if variant == 0:
-            return self.posted(message, self.some(self.context.others))
+            return self.address_forgery(message, self.pick_receivers(self.context.others))
         if variant == 1:
             return self.forged(message, self.context.others)
         return self.forged(self.forger.adopted(message, sender), self.context.others)
 
 
-class Thins(Forges):
+class ThinProofAttack(ForgeryAttack):
     """Drops votes from its proofs. It also sends each voter a decision that rests on the votes so far and its own."""
 
     def __init__(self, *base_arguments: Any) -> None:
@@ -240,7 +248,7 @@ class Thins(Forges):
         if _is_decision(message):
             self._last_decision = message
         else:
-            batch = batch_of(message)
+            batch = find_claimed_batch(message)
             if batch and batch != self._batch:
                 self._batch = batch
                 self._votes_by_claim = {}
@@ -252,11 +260,11 @@ class Thins(Forges):
             return ()
         votes[sender] = message
         votes[self.context.me] = self.forger.adopted(message, sender)
-        decision = self.forger.certifying(self._last_decision, self._batch, votes)
-        return self.posted(self.forger.signed(decision), (sender,))
+        decision = self.forger.build_decision(self._last_decision, self._batch, votes)
+        return self.address_forgery(self.forger.signed(decision), (sender,))
 
 
-class Borrows(Forges):
+class BorrowedProofAttack(ForgeryAttack):
     """Attaches the proofs of other messages. At about half of the heights, it also hides its newest lock."""
 
     def __init__(self, *base_arguments: Any) -> None:
@@ -273,20 +281,20 @@ class Borrows(Forges):
             self._height = self.context.honest.height
             self._hides_newest_lock = self.chance.happens(1, 2)
             self._sent_proofs = {}
-        if not self._hides_newest_lock or batch_of(message) or not _has_proof(message):
+        if not self._hides_newest_lock or find_claimed_batch(message) or not _has_proof(message):
             return super().instead(now, message, outbox)
 
-        current_proofs = tuple(proofs(message))
+        current_proofs = tuple(find_proofs(message))
         history = self._sent_proofs.setdefault(type(message), [])
         if current_proofs not in history:
             history.append(current_proofs)
 
-        forgery = bare(message)
-        empty_proofs = [(path, ()) for path, proof in proofs(forgery) if proof]
+        forgery = clear_optional_fields(message)
+        empty_proofs = [(path, ()) for path, proof in find_proofs(forgery) if proof]
         older_proofs = history[-2] if len(history) > 1 else empty_proofs
         for path, proof in older_proofs:
             forgery = with_part(forgery, path, proof)
-        return self.posted(self.forger.signed(forgery), [outgoing.to for outgoing in outbox]) or outbox
+        return self.address_forgery(self.forger.signed(forgery), [outgoing.to for outgoing in outbox]) or outbox
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
         """Remember the message's proofs, and send nothing."""
@@ -294,7 +302,7 @@ class Borrows(Forges):
         return ()
 
 
-class Repeats(Liar):
+class ReplayAttack(TypeDrivenAttack):
     """Replays old messages, its own and others': unchanged, with another batch, or for the current height."""
 
     def __init__(self, *base_arguments: Any) -> None:
@@ -330,34 +338,34 @@ class Repeats(Liar):
         if rng.happens(1, 2):
             message = _move_to_height(original, old_height + 1, self.context.honest.height + 1)
         if message is not original and rng.happens(1, 2):
-            message = aligned(message)
+            message = align_proof_numbers(message)
         if rng.happens(3, 4):
             message = self.forger.with_other_batch(message)
         if message is not original:
             message = self.forger.signed(message)
-        return self.posted(message, self.some(self.context.others))
+        return self.address_forgery(message, self.pick_receivers(self.context.others))
 
 
 def _has_proof(message: Any) -> bool:
-    return any(proof for _, proof in proofs(message))
+    return any(proof for _, proof in find_proofs(message))
 
 
 def _is_round_change(message: Any) -> bool:
     """Return whether the message has a field for a proof and proposes no batch, as a call for a new round does."""
-    return any(proofs(message)) and not batch_of(message)
+    return any(find_proofs(message)) and not find_claimed_batch(message)
 
 
 def _is_decision(message: Any) -> bool:
     """Return whether the message has a batch, and a proof whose items have no proofs of their own."""
-    proof_items = [item for _, proof in proofs(message) for item in parts(proof)]
-    if not proof_items or not batch_of(message):
+    proof_items = [item for _, proof in find_proofs(message) for item in list_parts(proof)]
+    if not proof_items or not find_claimed_batch(message):
         return False
-    return not any(any(proofs(item)) for item in proof_items)
+    return not any(any(find_proofs(item)) for item in proof_items)
 
 
 def _find_height_field(message: Any, height: Height) -> Path | None:
     """Find the first number in the message's claim that equals this height."""
-    return next((path for path, value in claims(message) if type(value) is int and value == height), None)
+    return next((path for path, value in find_claim_values(message) if type(value) is int and value == height), None)
 
 
 def _move_to_height(message: Any, old_height: Height, new_height: Height) -> Any:
@@ -375,7 +383,7 @@ class _Template(NamedTuple):
     proposal: Any
 
 
-class Usurps(Liar):
+class OutOfTurnAttack(TypeDrivenAttack):
     """Proposes out of turn by copying others: an empty batch before the leader, and another batch for later rounds."""
 
     minds_plain = True
@@ -391,12 +399,14 @@ class Usurps(Liar):
         height = self.context.honest.height + 1
         forgeries: list[OutgoingMessage] = []
 
-        is_proposal = type(message) not in self.plain and batch_of(message)
+        is_proposal = type(message) not in self.plain and find_claimed_batch(message)
         height_path = _find_height_field(message, height) if is_proposal else None
         if height_path and self.is_news(message):
             own_proposal = self.forger.adopted(message, sender)
             # Any other number in the claim may be the round.
-            rounds = {path: value for path, value in claims(message) if type(value) is int and path != height_path}
+            rounds = {
+                path: value for path, value in find_claim_values(message) if type(value) is int and path != height_path
+            }
             if self.chance.happens(1, 2):
                 forgeries += self._propose_for_later_rounds(own_proposal, rounds, height)
             size = sum(1 for _ in walk(message))
@@ -429,7 +439,7 @@ class Usurps(Liar):
         ]
         for candidate in (*renumbered, *reused):
             forgery = self.forger.signed(self.forger.with_other_batch(candidate))
-            yield from self.posted(forgery, self.context.others, self.timeout_us // 8)
+            yield from self.address_forgery(forgery, self.context.others, self.timeout_us // 8)
 
     def _propose_for_next_heights(self) -> Iterator[OutgoingMessage]:
         """Propose an empty batch for this height and the next, after half of the block interval."""
@@ -443,10 +453,10 @@ class Usurps(Liar):
             )
             for new_height in (self._height, self._height + 1):
                 forgery = self.forger.signed(_move_to_height(empty_proposal, old_height, new_height))
-                yield from self.posted(forgery, self.context.others, delay_us)
+                yield from self.address_forgery(forgery, self.context.others, delay_us)
 
 
-class Agrees(Liar):
+class AgreeWithAllAttack(TypeDrivenAttack):
     """Joins every vote and every round change."""
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
@@ -456,7 +466,7 @@ class Agrees(Liar):
         return ()
 
 
-class Impersonates(Liar):
+class FalseVotesAttack(TypeDrivenAttack):
     """At each height, shows one office a quorum that does not exist."""
 
     def __init__(self, *base_arguments: Any) -> None:
@@ -473,18 +483,18 @@ class Impersonates(Liar):
             self._victim = self.chance.choose(self.context.others)
 
         forgeries = [
-            other_type(*parts(message))
+            other_type(*list_parts(message))
             for other_type in self._wire_types
             if other_type is not type(message)
             and getattr(other_type, "__struct_fields__", ()) == message.__struct_fields__
         ]
         if sender == self._victim and self.is_news(message):
             own_vote = self.forger.adopted(message, sender)
-            forgeries += map(self.forger.signed, self.forger.multiplied(own_vote))
-        return [outgoing for forgery in forgeries for outgoing in self.posted(forgery, (self._victim,))]
+            forgeries += map(self.forger.signed, self.forger.multiply_vote(own_vote))
+        return [outgoing for forgery in forgeries for outgoing in self.address_forgery(forgery, (self._victim,))]
 
 
-class Campaigns(Liar):
+class EarlyCampaignAttack(TypeDrivenAttack):
     """Answers every proposal and every round change with a call for the round after it."""
 
     def __init__(self, *base_arguments: Any) -> None:
@@ -499,36 +509,36 @@ class Campaigns(Liar):
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
         """Broadcast the last round change that was seen, with this message's height and its other numbers plus one."""
         if _is_round_change(message):
-            self._last_round_change = bare(self.forger.adopted(message, sender))
+            self._last_round_change = clear_optional_fields(self.forger.adopted(message, sender))
         height_path = _find_height_field(message, self.context.honest.height + 1)
-        is_trigger = height_path is not None and (batch_of(message) or _is_round_change(message))
+        is_trigger = height_path is not None and (find_claimed_batch(message) or _is_round_change(message))
         if self._last_round_change is None or not is_trigger or not self.is_news(message):
             return ()
 
         next_round_message = message
-        for path, value in claims(message):
+        for path, value in find_claim_values(message):
             if type(value) is int and path != height_path:
                 next_round_message = with_part(next_round_message, path, value + 1)
-        round_change = numbered_like(self._last_round_change, next_round_message)
-        return self.posted(self.forger.signed(round_change), self.context.others)
+        round_change = copy_numbers(self._last_round_change, next_round_message)
+        return self.address_forgery(self.forger.signed(round_change), self.context.others)
 
 
-class Hoards(Liar):
+class WithholdCertificatesAttack(TypeDrivenAttack):
     """Helps no other office to catch up."""
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
         """Drop a message that carries an already decided batch together with its height."""
-        batch = batch_of(message)
+        batch = find_claimed_batch(message)
         if not batch:
             return outbox
         ledger = self.context.honest.decisions
-        for _, value in claims(message):
+        for _, value in find_claim_values(message):
             if type(value) is int and 1 <= value <= ledger.height and ledger.decision(value)[0] == batch:
                 return ()
         return outbox
 
 
-class Stalls(Liar):
+class WithholdVotesAttack(TypeDrivenAttack):
     """In the first rounds of a height, withholds its votes from some phase on, and does not decide itself.
 
     Offices that need its vote then change the round, while others may have locked or decided.
@@ -568,7 +578,9 @@ class Stalls(Liar):
         self._height_and_round = (honest.height, honest.status.round)
         self._give_up_at_us = now + 2 * self.timeout_us
         self._votes_in_round = []
-        self._denied_offices = self.context.others if self.chance.happens(2, 3) else self.some(self.context.others)
+        self._denied_offices = (
+            self.context.others if self.chance.happens(2, 3) else self.pick_receivers(self.context.others)
+        )
 
     def _draw_allowances(self) -> list[int]:
         phase_count = max(1, self._phase_count)
@@ -578,7 +590,7 @@ class Stalls(Liar):
         random_phases = [self.chance.below(phase_count) for _ in range(round_count)]
         return self.chance.choose((one_phase_further_each_round, all_but_last_vote, random_phases))
 
-    def is_deaf_to_votes(self) -> bool:
+    def is_ignoring_votes(self) -> bool:
         """Return whether the office has cast its last vote in a round that it stalls."""
         return bool(self._vote_allowances) and len(self._votes_in_round) >= self._phase_count and self._is_same_round()
 
@@ -587,23 +599,23 @@ class Stalls(Liar):
         return self._height_and_round == (honest.height, honest.status.round)
 
 
-BY_TYPE: Final[Mapping[str, Callable[[AttackContext, BlankSignatures, RandomStream], Liar]]] = {
-    "withhold-votes": Stalls,
-    "false-proof": Borrows,
-    "equivocate": partial(Forges, Forger.with_other_batch),
-    "agree-with-all": Agrees,
-    "garbage-signatures": partial(Forges, Forger.with_garbled_signature),
-    "no-proof": partial(Forges, Forger.without_proof),
-    "thin-proof": Thins,
-    "repeat-signer": partial(Forges, Forger.with_repeated_signer),
-    "forge-certificates": partial(Forges, Forger.with_forged_signers),
-    "forged-entry": partial(Forges, Forger.with_forged_entry),
-    "vary": partial(Varies, Forger.with_changed_field),
-    "nudge-certificates": partial(Varies, Forger.with_changed_proof),
-    "false-votes": Impersonates,
-    "campaign-early": Campaigns,
-    "stale": Repeats,
-    "out-of-turn": Usurps,
-    "withhold-certificates": Hoards,
+TYPE_DRIVEN_ATTACKS: Final[Mapping[str, Callable[[AttackContext, BlankSignatures, RandomStream], TypeDrivenAttack]]] = {
+    "withhold-votes": WithholdVotesAttack,
+    "false-proof": BorrowedProofAttack,
+    "equivocate": partial(ForgeryAttack, Forger.with_other_batch),
+    "agree-with-all": AgreeWithAllAttack,
+    "garbage-signatures": partial(ForgeryAttack, Forger.with_garbled_signature),
+    "no-proof": partial(ForgeryAttack, Forger.without_proof),
+    "thin-proof": ThinProofAttack,
+    "repeat-signer": partial(ForgeryAttack, Forger.with_repeated_signer),
+    "forge-certificates": partial(ForgeryAttack, Forger.with_forged_signers),
+    "forged-entry": partial(ForgeryAttack, Forger.with_forged_entry),
+    "vary": partial(MutationAttack, Forger.with_changed_field),
+    "nudge-certificates": partial(MutationAttack, Forger.with_changed_proof),
+    "false-votes": FalseVotesAttack,
+    "campaign-early": EarlyCampaignAttack,
+    "stale": ReplayAttack,
+    "out-of-turn": OutOfTurnAttack,
+    "withhold-certificates": WithholdCertificatesAttack,
 }
 """The behaviours by their names in a scenario, in the order in which a randomly drawn attacker applies them."""

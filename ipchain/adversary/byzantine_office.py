@@ -17,8 +17,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.adversary.attack_context import AttackContext, OutgoingMessage
-from ipchain.adversary.catalogue import DECEITS, Behaviour, Double
-from ipchain.adversary.lies import RECORDED, Lie
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, Behaviour, Double
+from ipchain.adversary.lies import RECORDED_LIES, Lie
 from ipchain.consensus.catalogue import model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -34,7 +34,7 @@ from ipchain.consensus.core import (
 )
 from ipchain.consensus.evidence import Evidence
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.office.equivocation_detector import COMPARE, Notes
+from ipchain.office.equivocation_detector import COMPARE_TIMER, Notes
 from ipchain.office.messages import Relay
 from ipchain.office.office import Office
 from ipchain.office.state import Request
@@ -42,8 +42,8 @@ from ipchain.trace import QuorumReached
 from ipchain.trace.events import Lied
 
 TICK: Final = "adversary:beat"
-LATER: Final = "adversary:later:"
-TWIN: Final = "adversary:twin:"
+DELAYED_SEND_PREFIX: Final = "adversary:later:"
+DOUBLE_TIMER_PREFIX: Final = "adversary:twin:"
 
 TICK_US: Final[Micros] = 1 * SECOND
 AMNESIA_TICKS: Final = 3
@@ -63,7 +63,10 @@ class ByzantineOffice:
     """Wraps an office. It behaves honestly until `behave` says otherwise."""
 
     def __init__(
-        self, context: AttackContext, open_double: OpenDouble, behaviours: Mapping[str, Behaviour] = DECEITS
+        self,
+        context: AttackContext,
+        open_double: OpenDouble,
+        behaviours: Mapping[str, Behaviour] = BYZANTINE_BEHAVIOURS,
     ) -> None:
         self._behaviours = behaviours
         self._context = context
@@ -146,12 +149,12 @@ class ByzantineOffice:
         """Handle a timer of the honest office, of its double, or of an attack."""
         if timer == TICK:
             return self._tick(now)
-        if timer == COMPARE:
+        if timer == COMPARE_TIMER:
             return NOTHING
-        if timer.startswith(LATER):
+        if timer.startswith(DELAYED_SEND_PREFIX):
             outgoing = self._delayed_messages.pop(timer)
             return (Send(outgoing.to, outgoing.message),)
-        if timer.startswith(TWIN):
+        if timer.startswith(DOUBLE_TIMER_PREFIX):
             current_prefix = self._name_timer_of_double("")
             if self._double is None or not timer.startswith(current_prefix):
                 return NOTHING
@@ -209,7 +212,7 @@ class ByzantineOffice:
         for outgoing in outbox:
             if outgoing.after_us:
                 self._delayed_count += 1
-                timer = f"{LATER}{self._delayed_count}"
+                timer = f"{DELAYED_SEND_PREFIX}{self._delayed_count}"
                 self._delayed_messages[timer] = outgoing
                 effects.append(SetTimer(timer, outgoing.after_us))
             else:
@@ -236,7 +239,7 @@ class ByzantineOffice:
         honest_message: Message | None,
     ) -> None:
         """Record the messages that a behaviour added, changed or dropped, if a caller is collecting them."""
-        lies = RECORDED.get()
+        lies = RECORDED_LIES.get()
         if lies is None:
             return
 
@@ -277,17 +280,19 @@ class ByzantineOffice:
         return [report, *self._filter_effects_of_double(now, self._double.start(now))]
 
     def _name_timer_of_double(self, timer: str) -> str:
-        return f"{TWIN}{self._double_count}:{timer}"
+        return f"{DOUBLE_TIMER_PREFIX}{self._double_count}:{timer}"
 
     def _original_speaks_to(self, office: OfficeId) -> bool:
         if self._double_kind == "amnesia":
             return False
         if self._double_kind != "twins":
             return True
-        return office in self._context.liars or not self._context.gets_conflicting(office)
+        return office in self._context.liars or not self._context.receives_conflicting(office)
 
     def _double_speaks_to(self, office: OfficeId) -> bool:
-        return self._double_kind != "twins" or office in self._context.liars or self._context.gets_conflicting(office)
+        return (
+            self._double_kind != "twins" or office in self._context.liars or self._context.receives_conflicting(office)
+        )
 
     def _is_for_original(self, sender: OfficeId, message: Message) -> bool:
         return type(message) is not Relay or self._original_speaks_to(sender) or self._double_kind == "amnesia"
@@ -313,7 +318,7 @@ class ByzantineOffice:
                     outbox = [
                         outgoing for outgoing in self._split_by_receiver(effect) if self._double_speaks_to(outgoing.to)
                     ]
-                    if outbox and self._context.is_for(effect.message, "proposal", "vote"):
+                    if outbox and self._context.has_role(effect.message, "proposal", "vote"):
                         receivers = tuple(outgoing.to for outgoing in outbox)
                         new_effects.append(
                             Observe(Lied(self._context.me, self._double_kind, type(effect.message).__name__, receivers))

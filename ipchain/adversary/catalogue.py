@@ -15,11 +15,11 @@ from msgspec import Struct
 from ipchain.adversary import equivocation, forgery, timing
 from ipchain.adversary.attack_context import AttackContext, OnReceive, OnSend, OnTick, Reply
 from ipchain.adversary.blank_signatures import BlankSignatures
-from ipchain.adversary.by_type import BY_TYPE
-from ipchain.adversary.false_certificates import certificates_of, certify_own_vote, with_old_certificates
-from ipchain.adversary.forgery import instead, tampered
+from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
+from ipchain.adversary.false_certificates import certify_own_vote, find_certificate_types, substitute_old_certificates
+from ipchain.adversary.forgery import replace_messages, tamper_with_certificates
 from ipchain.adversary.plugin_liar import PluginLiar
-from ipchain.adversary.variation import vary_others, vary_own
+from ipchain.adversary.variation import forward_mutated_messages, mutate_own_messages
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.message_table import MessageTable, Role
 from ipchain.plugins.plugin import Plugin
@@ -68,7 +68,7 @@ def _fits_any_protocol(_message_table: MessageTable) -> bool:
     return True
 
 
-DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
+BYZANTINE_BEHAVIOURS: Final[Mapping[str, Behaviour]] = MappingProxyType(
     {
         # ---- the classic attacks ----
         "equivocate": Behaviour(_needs_role("proposal"), says=equivocation.equivocate, needs_lead=True),
@@ -77,17 +77,17 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         "withhold-votes": Behaviour(_needs_role("vote"), says=timing.withhold("vote")),
         "censor": Behaviour(_fits_any_protocol, hears=timing.censor),
         "forge": Behaviour(_fits_any_protocol, adds=forgery.spread_forged_entry),
-        "stale": Behaviour(_fits_any_protocol, says=timing.stale),
+        "stale": Behaviour(_fits_any_protocol, says=timing.replay_old_message),
         "campaign-early": Behaviour(
             lambda message_table: message_table.campaign is not None,
             adds=timing.campaign_early,
         ),
         # ---- omission and delay ----
-        "silent": Behaviour(_fits_any_protocol, says=timing.silent),
-        "selective": Behaviour(_fits_any_protocol, says=timing.selective),
+        "silent": Behaviour(_fits_any_protocol, says=timing.drop_all),
+        "selective": Behaviour(_fits_any_protocol, says=timing.drop_for_half),
         "withhold-certificates": Behaviour(_needs_role("certificate"), says=timing.withhold("certificate")),
-        "just-in-time": Behaviour(_fits_any_protocol, says=timing.just_in_time),
-        "trickle": Behaviour(_needs_role("vote"), says=timing.trickle),
+        "just-in-time": Behaviour(_fits_any_protocol, says=timing.delay_until_timeout),
+        "trickle": Behaviour(_needs_role("vote"), says=timing.trickle_votes),
         "vote-after-timeout": Behaviour(
             lambda message_table: _needs_role("vote")(message_table) and _needs_role("change")(message_table),
             says=timing.vote_after_timeout,
@@ -95,71 +95,77 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         # ---- one wrong field ----
         "wrong-digest": Behaviour(
             _needs_choice("proposal"),
-            says=instead(forgery.wrong_digest, "proposal"),
+            says=replace_messages(forgery.with_wrong_digest, "proposal"),
             needs_lead=True,
         ),
         "skip-place": Behaviour(
             _needs_role("proposal"),
-            says=instead(forgery.skipped_place, "proposal"),
+            says=replace_messages(forgery.with_skipped_height, "proposal"),
             needs_lead=True,
         ),
         "far-future": Behaviour(
             _fits_any_protocol,
-            says=instead(forgery.far_round, "proposal", "vote", "change"),
+            says=replace_messages(forgery.with_far_round, "proposal", "vote", "change"),
         ),
         "nudge": Behaviour(
             _fits_any_protocol,
-            says=instead(forgery.nudged, "proposal", "vote", "change", "checkpoint"),
+            says=replace_messages(forgery.with_nudged_number, "proposal", "vote", "change", "checkpoint"),
         ),
         "garbage-signatures": Behaviour(
             _has_signatures,
-            says=instead(forgery.not_signed, "proposal", "vote", "change", "checkpoint", sign=False),
+            says=replace_messages(
+                forgery.with_invalid_signature, "proposal", "vote", "change", "checkpoint", sign=False
+            ),
         ),
         "false-checkpoint": Behaviour(
             _needs_choice("checkpoint"),
-            says=instead(forgery.wrong_digest, "checkpoint"),
+            says=replace_messages(forgery.with_wrong_digest, "checkpoint"),
         ),
         "false-replies": Behaviour(
             _needs_role("reply"),
-            says=instead(forgery.last_place, "reply"),
+            says=replace_messages(forgery.with_zero_height, "reply"),
         ),
         # ---- invalid content ----
         "forged-entry": Behaviour(
             _needs_role("proposal"),
-            says=instead(forgery.with_forged_entry, "proposal"),
+            says=replace_messages(forgery.with_forged_entry, "proposal"),
             needs_lead=True,
         ),
         "unreadable-entry": Behaviour(
             _needs_role("proposal"),
-            says=instead(forgery.with_unreadable_entry, "proposal"),
+            says=replace_messages(forgery.with_unreadable_entry, "proposal"),
             needs_lead=True,
         ),
         "hostile-time": Behaviour(
             _needs_role("proposal"),
-            says=instead(forgery.from_the_future, "proposal"),
+            says=replace_messages(forgery.with_future_time, "proposal"),
             needs_lead=True,
         ),
         "oversize": Behaviour(
             _needs_role("proposal"),
-            says=instead(forgery.oversize, "proposal"),
+            says=replace_messages(forgery.with_oversize_batch, "proposal"),
             needs_lead=True,
         ),
         "false-ledger": Behaviour(
             _needs_role("repair"),
-            says=instead(lambda context, _kind, message: context.contrary(message), "repair"),
+            says=replace_messages(lambda context, _kind, message: context.make_conflicting_message(message), "repair"),
         ),
         # ---- invalid proofs ----
         "forge-certificates": Behaviour(
             _has_signed_votes,
-            says=instead(tampered(forgery.forged), "proposal", "change", "certificate", "repair"),
+            says=replace_messages(
+                tamper_with_certificates(forgery.forge_all_signers), "proposal", "change", "certificate", "repair"
+            ),
         ),
         "repeat-signer": Behaviour(
             _has_signed_votes,
-            says=instead(tampered(forgery.repeated_signer), "proposal", "change", "certificate", "repair"),
+            says=replace_messages(
+                tamper_with_certificates(forgery.repeat_first_signer), "proposal", "change", "certificate", "repair"
+            ),
         ),
         "false-proof": Behaviour(
             _has_signed_votes,
-            says=instead(tampered(forgery.about_something_else), "proposal", "change"),
+            says=replace_messages(tamper_with_certificates(forgery.change_certified_digest), "proposal", "change"),
         ),
         "nudge-certificates": Behaviour(
             _has_signed_votes,
@@ -168,24 +174,24 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         ),
         "vary": Behaviour(
             _has_signed_votes,
-            says=vary_own,
-            answers=vary_others,
+            says=mutate_own_messages,
+            answers=forward_mutated_messages,
         ),
         "false-votes": Behaviour(
-            lambda message_table: any(any(certificates_of(message_table, kind)) for kind in message_table.kinds),
+            lambda message_table: any(any(find_certificate_types(message_table, kind)) for kind in message_table.kinds),
             says=certify_own_vote,
         ),
         "old-proof": Behaviour(
             lambda message_table: _has_signed_votes(message_table) and _needs_role("change")(message_table),
-            says=with_old_certificates,
+            says=substitute_old_certificates,
         ),
         "thin-proof": Behaviour(
             _has_signed_votes,
-            says=instead(forgery.thinned_new_view, "proposal", "certificate"),
+            says=replace_messages(forgery.with_thin_quorum, "proposal", "certificate"),
         ),
         "no-proof": Behaviour(
             lambda message_table: any(kind.bare for kind in message_table.kinds.values()),
-            says=instead(forgery.without_proof, "proposal", "change"),
+            says=replace_messages(forgery.without_proof, "proposal", "change"),
         ),
         "accuse": Behaviour(
             lambda message_table: bool(message_table.questions),
@@ -200,7 +206,7 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
         "amnesia": Behaviour(_has_signed_votes, double="amnesia"),
         "agree-with-all": Behaviour(
             _needs_choice("vote"),
-            says=equivocation.keep_own_votes,
+            says=equivocation.drop_own_votes,
             answers=equivocation.agree_with_all,
         ),
     }
@@ -211,10 +217,10 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
 def is_possible_under(behaviour: str, model: str) -> bool:
     """Return whether an office can have this behaviour under the consensus model."""
     table = MODELS[model].message_table
-    return DECEITS[behaviour].fits(table) or (not table.kinds and behaviour in BY_TYPE)
+    return BYZANTINE_BEHAVIOURS[behaviour].fits(table) or (not table.kinds and behaviour in TYPE_DRIVEN_ATTACKS)
 
 
-def behaviours_of(
+def build_behaviours(
     context: AttackContext, seed: int, protocol: Plugin | None, liars: Iterable[Plugin], blanks: BlankSignatures | None
 ) -> Mapping[str, Behaviour]:
     """Build the behaviours that one office can have, including those of the user's plugins in `liars`.
@@ -226,9 +232,9 @@ def behaviours_of(
     def make_rng(name: str) -> RandomStream:
         return RandomStream(seed, f"adversary:{context.me}:{name}:{context.honest.height}")
 
-    behaviours = dict(DECEITS)
+    behaviours = dict(BYZANTINE_BEHAVIOURS)
     if blanks is not None:
-        for name, make_attack in BY_TYPE.items():
+        for name, make_attack in TYPE_DRIVEN_ATTACKS.items():
             attack = make_attack(context, blanks, make_rng(name))
             behaviours[name] = Behaviour(
                 _fits_any_protocol, says=attack.says, hears=attack.hears, answers=attack.answers

@@ -7,7 +7,7 @@ from ipchain.consensus.core import Message
 from ipchain.consensus.message_table import field_of, with_field
 from ipchain.names import Micros, OfficeId
 
-TOLD = "two-faces"
+ECHOED_VOTES_KEY = "two-faces"
 """The key in `AttackContext.memory` of the votes that `agree_with_all` has sent."""
 
 
@@ -15,8 +15,8 @@ def equivocate(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMe
     """Send half of the honest offices a conflicting proposal for the same height."""
     new_outbox: list[OutgoingMessage] = []
     for outgoing in outbox:
-        is_target = context.gets_conflicting(outgoing.to) and context.is_for(outgoing.message, "proposal")
-        conflicting_proposal = context.contrary(outgoing.message) if is_target else None
+        is_target = context.receives_conflicting(outgoing.to) and context.has_role(outgoing.message, "proposal")
+        conflicting_proposal = context.make_conflicting_message(outgoing.message) if is_target else None
         if conflicting_proposal is None:
             new_outbox.append(outgoing)
         else:
@@ -28,7 +28,9 @@ def vote_twice(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMe
     """Follow every vote with a conflicting one. Where a vote is a yes or a no, send only a yes."""
     new_outbox: list[OutgoingMessage] = []
     for outgoing in outbox:
-        conflicting_vote = context.contrary(outgoing.message) if context.is_for(outgoing.message, "vote") else None
+        conflicting_vote = (
+            context.make_conflicting_message(outgoing.message) if context.has_role(outgoing.message, "vote") else None
+        )
         if conflicting_vote is None:
             new_outbox.append(outgoing)
             continue
@@ -42,23 +44,23 @@ def vote_twice(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMe
     return new_outbox
 
 
-def keep_own_votes(
+def drop_own_votes(
     context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
 ) -> Sequence[OutgoingMessage]:
     """Drop the votes of the wrapped honest office."""
-    return [outgoing for outgoing in outbox if not context.is_for(outgoing.message, "vote")]
+    return [outgoing for outgoing in outbox if not context.has_role(outgoing.message, "vote")]
 
 
 def agree_with_all(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
     """Answer each office's vote with the same vote. Enough offices that do so split any ledger."""
-    if sender in context.liars or not context.is_for(message, "vote") or not context.kind_of(message).choice:
+    if sender in context.liars or not context.has_role(message, "vote") or not context.kind_of(message).choice:
         return ()
 
     kind = context.kind_of(message)
     vote = context.signed(with_field(message, kind.signature, bytes(64)) if kind.signature else message)
     # With the sender's name in place of the signature, each office gets each signed vote once.
     echo_key = with_field(vote, kind.signature, sender.encode()) if kind.signature else vote
-    echoed_votes = context.memory.setdefault(TOLD, [])
+    echoed_votes = context.memory.setdefault(ECHOED_VOTES_KEY, [])
     if echo_key in echoed_votes:
         return ()
 

@@ -23,7 +23,7 @@ _QUORUM_FIELDS: Final = frozenset(("signers", "signatures"))
 _MAX_OLD_CERTIFICATES: Final = 4
 
 
-def certificates_of(table: MessageTable, vote_type: type[Message]) -> Iterator[Any]:
+def find_certificate_types(table: MessageTable, vote_type: type[Message]) -> Iterator[Any]:
     """Yield the message types that certify a quorum of such votes; none if `vote_type` is no vote."""
     certificate_fields = {*vote_type.__struct_fields__, *_QUORUM_FIELDS} - {"signature"}
     for message_type in table.kinds:
@@ -34,9 +34,9 @@ def certificates_of(table: MessageTable, vote_type: type[Message]) -> Iterator[A
 def certify_own_vote(context: AttackContext, _now: Micros, outbox: Outbox) -> Outbox:
     """Before a vote, broadcast a certificate made of that vote: alone, repeated, or in the name of every member."""
     vote: Any = outbox[0].message
-    if not context.is_for(vote, "vote"):
+    if not context.has_role(vote, "vote"):
         return outbox
-    certificate_type = next(certificates_of(context.message_table, type(vote)), None)
+    certificate_type = next(find_certificate_types(context.message_table, type(vote)), None)
     if certificate_type is None:
         return outbox
 
@@ -47,7 +47,7 @@ def certify_own_vote(context: AttackContext, _now: Micros, outbox: Outbox) -> Ou
     return [*(OutgoingMessage(receiver, certificate, is_false=True) for receiver in context.others), *outbox]
 
 
-def with_old_certificates(context: AttackContext, _now: Micros, outbox: Outbox) -> Outbox:
+def substitute_old_certificates(context: AttackContext, _now: Micros, outbox: Outbox) -> Outbox:
     """Before a message, send copies in each of which one certificate, at any depth, is replaced by an earlier one."""
     message = outbox[0].message
     if type(message) not in context.message_table.kinds:

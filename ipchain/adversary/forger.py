@@ -14,17 +14,17 @@ from typing import Any, Final
 from msgspec import Struct
 from msgspec.structs import asdict
 
-from ipchain.adversary.attack_context import AttackContext, other_batch
+from ipchain.adversary.attack_context import AttackContext, make_conflicting_batch
 from ipchain.adversary.blank_signatures import BlankSignatures
-from ipchain.adversary.forgery import LARGEST, forged_entry
+from ipchain.adversary.forgery import MAX_FORGED_NUMBER, make_forged_entry
 from ipchain.adversary.message_parts import (
     Path,
-    claims,
+    find_claim_values,
+    find_optional_fields,
+    find_proofs,
     is_list,
-    optional_places,
-    parts,
-    proofs,
-    rewritten,
+    list_parts,
+    rewrite_parts,
     walk,
     with_part,
     with_parts,
@@ -64,13 +64,13 @@ class Forger:
     def _is_signed_by_another(self, value: object) -> bool:
         if is_list(value):
             return False
-        return any(self._find_signer(part) not in {None, self._me} for part in parts(value))
+        return any(self._find_signer(part) not in {None, self._me} for part in list_parts(value))
 
     def _walk_alterable(self, value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
         """Yield the parts that can be altered without breaking another office's signature."""
         if not self._is_signed_by_another(value):
             yield path, value
-            for index, part in enumerate(parts(value)):
+            for index, part in enumerate(list_parts(value)):
                 yield from self._walk_alterable(part, (*path, index))
 
     def signed(self, value: Any) -> Any:
@@ -79,11 +79,11 @@ class Forger:
             return self._blanks.blank(self._me)
         if self._is_signed_by_another(value):
             return value
-        return with_parts(value, [self.signed(part) for part in parts(value)])
+        return with_parts(value, [self.signed(part) for part in list_parts(value)])
 
     def adopted(self, message: Any, sender: OfficeId) -> Any:
         """Replace the sender's name and signature in the message's claim with this office's."""
-        for path, value in tuple(claims(message)):
+        for path, value in tuple(find_claim_values(message)):
             if self._find_signer(value) == sender:
                 message = with_part(message, path, self._blanks.blank(self._me))
             elif value == sender:
@@ -92,7 +92,7 @@ class Forger:
 
     def with_garbled_signature(self, message: Any) -> Any:
         """Make one signature invalid: one in the claim if there is any, else one in a proof."""
-        signatures = [(path, value) for path, value in claims(message) if self._find_signer(value)]
+        signatures = [(path, value) for path, value in find_claim_values(message) if self._find_signer(value)]
         if not signatures:
             signatures = [(path, value) for path, value in walk(message) if self._find_signer(value)]
         if not signatures:
@@ -102,44 +102,48 @@ class Forger:
 
     def gist(self, message: object) -> tuple[object, ...]:
         """Return the message's type and claim without names and signatures, to compare it across senders."""
-        values = (value for _, value in claims(message) if value not in self._offices and not self._find_signer(value))
+        values = (
+            value
+            for _, value in find_claim_values(message)
+            if value not in self._offices and not self._find_signer(value)
+        )
         return (type(message), *values)
 
     # ---- claims ----------------------------------------------------------------------------------
 
     def with_other_batch(self, message: Any) -> Any:
         """Replace the batch with another valid one: usually one from the message's own proofs, if they have any."""
-        batches = batches_in(message)
+        batches = list_batches(message)
         alternatives = [batch for batch in batches if batch != batches[0]]
         if alternatives and self._rng.happens(3, 4):
-            return self._swap_batch(message, batches[0], self._rng.choose(alternatives), claims)
-        return self.with_batch(message, other_batch)
+            return self._swap_batch(message, batches[0], self._rng.choose(alternatives), find_claim_values)
+        return self.with_batch(message, make_conflicting_batch)
 
     def with_batch(self, message: Any, change: Callable[[Batch], Batch]) -> Any:
         """Change the batch: only in the claim, wherever this office can sign the change, or everywhere."""
-        batches = batches_in(message)
+        batches = list_batches(message)
         if not batches:
             return message
         batch = batches[0]
 
         # A scope that is listed several times is chosen more often.
         scopes: list[_Scope] = [self._walk_alterable, walk]
-        if batch is batch_of(message):
-            scopes.append(claims)
+        if batch is find_claimed_batch(message):
+            scopes.append(find_claim_values)
         if has_locks(message):
-            scopes += (self._walk_alterable, self._walk_alterable, self._walk_alterable, claims)
+            scopes += (self._walk_alterable, self._walk_alterable, self._walk_alterable, find_claim_values)
         return self._swap_batch(message, batch, change(batch), self._rng.choose(scopes))
 
     def with_later_lock(self, message: Any) -> Any:
         """Increase a number that stands beside a batch in the proofs, such as the round of a lock."""
         alterable = dict(self._walk_alterable(message))
-        claim = dict(claims(message))
+        claim = dict(find_claim_values(message))
         lock_paths = {path[:-1] for path, part in alterable.items() if type(part) is Batch and path not in claim}
         number_paths = [path for path, part in alterable.items() if type(part) is int and path[:-1] in lock_paths]
         if not number_paths:
             return message
         path = self._rng.choose(number_paths)
-        return with_part(message, path, min(LARGEST, alterable[path] + self._rng.choose((1, 1, 2))))
+        return with_part(message, path, min(MAX_FORGED_NUMBER, alterable[path] + self._rng.choose((1, 1, 2))))
 
     def with_forged_entry(self, message: Any) -> Any:
         """Add a forged entry to the batch, or break an entry's signature, which the batch's digest does not cover."""
@@ -149,7 +153,7 @@ class Forger:
             if entries and self._rng.happens(1, 2):
                 entries[-1] = SignedTransaction(entries[-1].body, Signature(entries[-1].signature[::-1]))
             else:
-                entries.append(forged_entry(self._context))
+                entries.append(make_forged_entry(self._context))
             return Batch(batch.proposer, batch.proposed_at, tuple(entries))
 
         return self.with_batch(message, change)
@@ -164,7 +168,7 @@ class Forger:
 
     def with_changed_field(self, message: Any) -> Any:
         """Mutate one value at any depth. Outer values are chosen more often."""
-        fields = parts(message)
+        fields = list_parts(message)
         if not fields:
             return message
         index = self._rng.below(len(fields))
@@ -172,7 +176,7 @@ class Forger:
 
     def with_changed_proof(self, message: Any) -> Any:
         """Mutate one value inside a proof."""
-        filled_proofs = [(path, proof) for path, proof in proofs(message) if proof]
+        filled_proofs = [(path, proof) for path, proof in find_proofs(message) if proof]
         if not filled_proofs:
             return message
         path, proof = self._rng.choose(filled_proofs)
@@ -189,13 +193,13 @@ class Forger:
                 jump = rng.between(2, len(self._offices) + 1)
                 offset = rng.choose((-1, 1, 1, jump, -value))
                 lower_bound = min(0, value)
-                return min(LARGEST, max(lower_bound, value + offset))
+                return min(MAX_FORGED_NUMBER, max(lower_bound, value + offset))
             case bytes():
                 return digest(value) * 2 if self._find_signer(value) else value[::-1]
             case str():
                 return rng.choose(self._offices) if value in self._offices else value + "'"
             case Batch():
-                return other_batch(value)
+                return make_conflicting_batch(value)
             case _:
                 return self.with_changed_field(value)
 
@@ -205,7 +209,7 @@ class Forger:
         """Empty the message's lists, or set its optional fields to None, or do both."""
         removal = self._rng.choose(("lists", "optional fields", "both"))
         if removal != "lists":
-            message = bare(message)
+            message = clear_optional_fields(message)
         if removal != "optional fields":
             message = self._change_some_lists(message, lambda _items: ())
         return message
@@ -230,38 +234,38 @@ class Forger:
         names = self._rng.choose((self._offices, self._offices, self._non_members))
         return self._change_some_lists(message, lambda items: self._copy_under_names(self._make_own_item(items), names))
 
-    def multiplied(self, vote: Any) -> list[Any]:
+    def multiply_vote(self, vote: Any) -> list[Any]:
         """Copy this office's vote in the name of every office, of as many non-members, and repeatedly in its own."""
         own_name_repeated = [self._me] * len(self._context.others)
         return self._copy_under_names(vote, (*self._offices, *self._non_members, *own_name_repeated))
 
-    def certifying(self, template: Any, batch: Batch, votes: Mapping[OfficeId, Any]) -> Any:
+    def build_decision(self, template: Any, batch: Batch, votes: Mapping[OfficeId, Any]) -> Any:
         """Build a message like the template for this batch, with lists that consist of these offices' votes."""
 
         def list_votes(items: Any) -> list[Any]:
             return [self._convert_vote(items[0], office, vote) for office, vote in sorted(votes.items())]
 
-        message = rewritten(template, lambda part: batch if type(part) is Batch else part)
+        message = rewrite_parts(template, lambda part: batch if type(part) is Batch else part)
         first_vote = next(iter(votes.values()))
-        return _change_lists(numbered_like(message, first_vote), list_votes)
+        return _change_lists(copy_numbers(message, first_vote), list_votes)
 
     def _convert_vote(self, template: Any, voter: OfficeId, vote: Any) -> Any:
         """Give a vote the form of `template`, an item of a proof."""
         if isinstance(template, Struct) and template.__struct_fields__ == vote.__struct_fields__:
-            return with_parts(template, parts(vote))
-        signature = next((value for _, value in claims(vote) if self._find_signer(value)), b"")
+            return with_parts(template, list_parts(vote))
+        signature = next((value for _, value in find_claim_values(vote) if self._find_signer(value)), b"")
 
         def replace_signer(part: Any) -> Any:
             if self._find_signer(part):
                 return signature
             return voter if part in self._offices else part
 
-        return rewritten(template, replace_signer)
+        return rewrite_parts(template, replace_signer)
 
     def _copy_under_names(self, value: Any, names: Sequence[OfficeId]) -> list[Any]:
         return [_rename_office(value, self._me, name) for name in names]
 
-    def shuffled(self, message: Any) -> Any:
+    def with_shuffled_lists(self, message: Any) -> Any:
         """Shuffle the message's lists, whose order may decide between equal locks."""
         return _change_lists(message, lambda items: self._rng.sample(items, len(items)))
 
@@ -275,19 +279,19 @@ class Forger:
 
     def _is_own(self, item: object) -> bool:
         # Inside a pair, an item that is only a name or a signature is part of a claim too.
-        return any(self._me in (value, self._find_signer(value)) for _, value in claims((item, None)))
+        return any(self._me in (value, self._find_signer(value)) for _, value in find_claim_values((item, None)))
 
     def _make_own_item(self, items: Any) -> Any:
         """Take this office's item from a list, or adopt the first one, and set its optional fields to None."""
         item = next((candidate for candidate in items if self._is_own(candidate)), items[0])
         wrapped_item = (item, None)  # as in `_is_own`
-        possible_authors = (self._find_signer(value) or value for _, value in claims(wrapped_item))
+        possible_authors = (self._find_signer(value) or value for _, value in find_claim_values(wrapped_item))
         author = next((name for name in possible_authors if name in self._offices), self._me)
-        return bare(self.adopted(wrapped_item, author)[0])
+        return clear_optional_fields(self.adopted(wrapped_item, author)[0])
 
     def remember(self, message: object) -> None:
         """Keep the proofs of a message, to borrow them later."""
-        for path, proof in proofs(message):
+        for path, proof in find_proofs(message):
             history = self._remembered_proofs.setdefault((type(message), path), [])
             if proof != () and proof not in history[-3:]:
                 history.append(proof)
@@ -306,15 +310,15 @@ class Forger:
 
         window = self._rng.choose((2, 3, 6, _MAX_REMEMBERED_PROOFS))
         age = self._rng.below(window)
-        current_batches = batches_in(message)
+        current_batches = list_batches(message)
         preferences: tuple[Callable[[Any], object], ...] = (
-            lambda proof: bare(proof) is proof,
-            lambda proof: any(batch not in current_batches for batch in batches_in(proof)),
+            lambda proof: clear_optional_fields(proof) is proof,
+            lambda proof: any(batch not in current_batches for batch in list_batches(proof)),
             lambda _proof: True,
         )
         is_preferred = self._rng.choose(preferences)
 
-        for path, current_proof in tuple(proofs(message)):
+        for path, current_proof in tuple(find_proofs(message)):
             history = self._remembered_proofs.get((type(message), path), ())
             candidates = [proof for proof in history if proof != current_proof]
             if candidates:
@@ -323,30 +327,30 @@ class Forger:
         return message
 
 
-def batch_of(message: object) -> Batch | None:
+def find_claimed_batch(message: object) -> Batch | None:
     """Find the batch in the claim of a message, or return None if the claim has none."""
-    return next((value for _, value in claims(message) if type(value) is Batch), None)
+    return next((value for _, value in find_claim_values(message) if type(value) is Batch), None)
 
 
-def batches_in(message: object) -> list[Batch]:
+def list_batches(message: object) -> list[Batch]:
     """List all batches in a message, beginning with that of its claim."""
     batches = [part for _, part in walk(message) if type(part) is Batch]
-    return sorted(batches, key=lambda batch: batch is not batch_of(message))
+    return sorted(batches, key=lambda batch: batch is not find_claimed_batch(message))
 
 
 def has_locks(message: object) -> bool:
     """Return whether the message has a batch, and proofs with proofs of their own, as a justified proposal does."""
-    proof_items = (item for _, proof in proofs(message) for item in parts(proof))
-    nested_proofs = (proof for item in proof_items for _, proof in proofs(item))
-    return any(nested_proofs) and batch_of(message) is not None
+    proof_items = (item for _, proof in find_proofs(message) for item in list_parts(proof))
+    nested_proofs = (proof for item in proof_items for _, proof in find_proofs(item))
+    return any(nested_proofs) and find_claimed_batch(message) is not None
 
 
-def aligned(message: Any) -> Any:
+def align_proof_numbers(message: Any) -> Any:
     """Copy the message's numbers, such as height and round, into the fields of the same name in its proofs' items."""
-    return _change_lists(message, lambda items: [numbered_like(item, message) for item in items])
+    return _change_lists(message, lambda items: [copy_numbers(item, message) for item in items])
 
 
-def numbered_like(value: Any, source: Any) -> Any:
+def copy_numbers(value: Any, source: Any) -> Any:
     """Copy the integer fields of `source` into the value's fields of the same name."""
     numbers = {name: field for name, field in asdict(source).items() if type(field) is int}
     field_names = getattr(value, "__struct_fields__", ())
@@ -355,25 +359,25 @@ def numbered_like(value: Any, source: Any) -> Any:
     return with_parts(value, [numbers.get(name, getattr(value, name)) for name in field_names])
 
 
-def bare(value: Any) -> Any:
+def clear_optional_fields(value: Any) -> Any:
     """Set every optional field to None, at any depth."""
 
     def clear_own_fields(part: Any) -> Any:
-        optional_indexes = optional_places(part)
+        optional_indexes = find_optional_fields(part)
         return with_parts(
-            part, [None if index in optional_indexes else field for index, field in enumerate(parts(part))]
+            part, [None if index in optional_indexes else field for index, field in enumerate(list_parts(part))]
         )
 
-    return rewritten(value, clear_own_fields)
+    return rewrite_parts(value, clear_own_fields)
 
 
 def _change_lists(value: Any, change: Callable[[Any], Any]) -> Any:
     """Apply the change to each outermost list that is not empty."""
-    old_parts = parts(value)
+    old_parts = list_parts(value)
     if old_parts and is_list(value):
         return with_parts(value, change(old_parts))
     return with_parts(value, [_change_lists(part, change) for part in old_parts])
 
 
 def _rename_office(value: Any, old_name: OfficeId, new_name: OfficeId) -> Any:
-    return rewritten(value, lambda part: new_name if part == old_name else part)
+    return rewrite_parts(value, lambda part: new_name if part == old_name else part)

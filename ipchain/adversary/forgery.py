@@ -13,8 +13,8 @@ from typing import Any, Final
 from msgspec import Struct
 from msgspec.structs import astuple, replace
 
-from ipchain.adversary.attack_context import AttackContext, OnSend, OutgoingMessage, garbled
-from ipchain.adversary.timing import victim
+from ipchain.adversary.attack_context import AttackContext, OnSend, OutgoingMessage, make_invalid_signature
+from ipchain.adversary.timing import pick_victim
 from ipchain.consensus.core import Message
 from ipchain.consensus.evidence import Evidence
 from ipchain.consensus.message_table import MessageKind, Path, Role, field_of, with_field
@@ -37,7 +37,7 @@ def accuse(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
 
     first_signature = context.signer.sign(message_table.purpose, first)
     second_signature = context.signer.sign(message_table.purpose, second)
-    evidence = Evidence(victim(context), message_table.purpose, first, first_signature, second, second_signature)
+    evidence = Evidence(pick_victim(context), message_table.purpose, first, first_signature, second, second_signature)
     return [OutgoingMessage(receiver, evidence, is_false=True) for receiver in context.others]
 
 
@@ -46,37 +46,37 @@ def accuse(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
 
 TEN_YEARS_US: Micros = 10 * 365 * 24 * 60 * MINUTE
 
-MOST = 4_096
+OVERSIZE_ENTRY_COUNT = 4_096
 """More entries than a block may have, unless a scenario says otherwise."""
 
-FORGED_NUMBER = 900_000_000
+FORGED_ENTRY_NUMBER = 900_000_000
 """The number of a forged entry: higher than any that the named office will use."""
 
 
-def forged_entry(context: AttackContext) -> SignedTransaction:
+def make_forged_entry(context: AttackContext) -> SignedTransaction:
     """Make an entry in the name of another office, signed with the attacker's key."""
-    named_office = victim(context)
-    body = encode(Transaction(named_office, FORGED_NUMBER, 1, "forged", "surrender", b""))
+    named_office = pick_victim(context)
+    body = encode(Transaction(named_office, FORGED_ENTRY_NUMBER, 1, "forged", "surrender", b""))
     return SignedTransaction(body, context.signer.sign("transaction", body))
 
 
 def with_forged_entry(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Add an entry in the name of another office."""
-    return _with_entries(kind, message, lambda entries: (*entries, forged_entry(context)))
+    return _with_entries(kind, message, lambda entries: (*entries, make_forged_entry(context)))
 
 
 def with_unreadable_entry(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Add an entry that cannot be decoded."""
-    unreadable_entry = SignedTransaction(garbled(message), Signature(garbled(message)))
+    unreadable_entry = SignedTransaction(make_invalid_signature(message), Signature(make_invalid_signature(message)))
     return _with_entries(kind, message, lambda entries: (*entries, unreadable_entry))
 
 
-def oversize(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_oversize_batch(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Repeat the entries until they no longer fit into a block."""
-    return _with_entries(kind, message, lambda entries: (entries * MOST)[:MOST])
+    return _with_entries(kind, message, lambda entries: (entries * OVERSIZE_ENTRY_COUNT)[:OVERSIZE_ENTRY_COUNT])
 
 
-def from_the_future(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_future_time(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Date the batch ten years ahead."""
     batch = kind.batch(message)
     if batch is None:
@@ -99,7 +99,7 @@ def _with_entries(kind: MessageKind, message: Message, change: Callable[[Entries
 
 def spread_forged_entry(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Relay an entry that the office named in it never made."""
-    message = Relay((forged_entry(context),))
+    message = Relay((make_forged_entry(context),))
     return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]
 
 
@@ -110,7 +110,7 @@ SIGNERS: Final[Path] = ("signers",)
 VIEW_CHANGES: Final[Path] = ("view_changes",)
 
 
-def forged(context: AttackContext, certificate: Any) -> Any:
+def forge_all_signers(context: AttackContext, certificate: Any) -> Any:
     """Name every member as a signer, and make each signature with the attacker's key."""
     signature = context.signer.sign(context.message_table.purpose, encode(certificate))
     members = context.honest.roster.at(context.honest.height).offices
@@ -120,13 +120,13 @@ def forged(context: AttackContext, certificate: Any) -> Any:
     return replace(certificate, **new_fields)
 
 
-def repeated_signer(_context: AttackContext, certificate: Any) -> Any:
+def repeat_first_signer(_context: AttackContext, certificate: Any) -> Any:
     """Repeat one vote until the quorum seems reached."""
     count = len(certificate.signers)
     return replace(certificate, signers=certificate.signers[:1] * count, signatures=certificate.signatures[:1] * count)
 
 
-def too_few(_context: AttackContext, certificate: Any) -> Any:
+def drop_last_signer(_context: AttackContext, certificate: Any) -> Any:
     """Keep one vote less than the quorum."""
     new_fields = {
         name: getattr(certificate, name)[:-1]
@@ -136,7 +136,7 @@ def too_few(_context: AttackContext, certificate: Any) -> Any:
     return replace(certificate, **new_fields)
 
 
-def about_something_else(_context: AttackContext, certificate: Any) -> Any:
+def change_certified_digest(_context: AttackContext, certificate: Any) -> Any:
     """Change the certified digest, so that the signatures are valid only for another statement."""
     for name in ("digest", "node"):
         if name in certificate.__struct_fields__:
@@ -144,7 +144,7 @@ def about_something_else(_context: AttackContext, certificate: Any) -> Any:
     return certificate
 
 
-def tampered(tampering: Tampering) -> Callable[[AttackContext, MessageKind, Message], Message | None]:
+def tamper_with_certificates(tampering: Tampering) -> Callable[[AttackContext, MessageKind, Message], Message | None]:
     """Build a change that tampers with every certificate in a message, and returns None if it alters nothing."""
 
     def change(context: AttackContext, _kind: MessageKind, message: Message) -> Message | None:
@@ -162,11 +162,11 @@ def without_proof(_context: AttackContext, kind: MessageKind, message: Message) 
     return None if stripped == message else stripped
 
 
-def thinned_new_view(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_thin_quorum(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Drop one view change from a new view's quorum, or one vote from each certificate of any other message."""
     if "view_changes" in message.__struct_fields__:
         return with_field(message, VIEW_CHANGES, field_of(message, VIEW_CHANGES)[:-1])
-    return tampered(too_few)(context, kind, message)
+    return tamper_with_certificates(drop_last_signer)(context, kind, message)
 
 
 def _tamper_recursively(context: AttackContext, tampering: Tampering, value: Any) -> Any:
@@ -193,14 +193,14 @@ def _tamper_recursively(context: AttackContext, tampering: Tampering, value: Any
 # Well-formed messages with one wrong field and a valid signature.
 
 
-FAR = 1_000_000
-LARGEST = 2**53
+FAR_ROUND_OFFSET = 1_000_000
+MAX_FORGED_NUMBER = 2**53
 
 Change = Callable[[AttackContext, MessageKind, Message], Message | None]
 """Returns the changed message, still unsigned; None if this kind of message has no such field."""
 
 
-def instead(change: Change, *roles: Role, sign: bool = True) -> OnSend:
+def replace_messages(change: Change, *roles: Role, sign: bool = True) -> OnSend:
     """Build an attack that applies the change to the office's own messages in these roles.
 
     All receivers get the same result. It is signed again unless `sign` is false.
@@ -217,7 +217,7 @@ def instead(change: Change, *roles: Role, sign: bool = True) -> OnSend:
         original: Message | None = None
         forgery: Message | None = None
         for outgoing in outbox:
-            if not context.is_for(outgoing.message, *roles):
+            if not context.has_role(outgoing.message, *roles):
                 new_outbox.append(outgoing)
                 continue
 
@@ -233,34 +233,36 @@ def instead(change: Change, *roles: Role, sign: bool = True) -> OnSend:
     return on_send
 
 
-def wrong_digest(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_wrong_digest(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Give a digest that does not match the content."""
     if not kind.choice or isinstance(field_of(message, kind.choice), bool):
         return None
     return with_field(message, kind.choice, digest(field_of(message, kind.choice)))
 
 
-def skipped_place(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_skipped_height(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Skip one height."""
     return with_field(message, kind.height, field_of(message, kind.height) + 1) if kind.height else None
 
 
-def far_round(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_far_round(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Name a round far in the future, sometimes the highest possible one."""
     path = kind.round or kind.height
     if not path:
         return None
-    return with_field(message, path, context.random.choose((field_of(message, path) + FAR, LARGEST)))
+    return with_field(
+        message, path, context.random.choose((field_of(message, path) + FAR_ROUND_OFFSET, MAX_FORGED_NUMBER))
+    )
 
 
-def nudged(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_nudged_number(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Change the round or the height by one."""
     paths = [path for path in (kind.round, kind.height) if path]
     if not paths:
         return None
     path = context.random.choose(paths)
     offset = context.random.choose((1, -1))
-    return with_field(message, path, max(0, min(LARGEST, field_of(message, path) + offset)))
+    return with_field(message, path, max(0, min(MAX_FORGED_NUMBER, field_of(message, path) + offset)))
 
 
 def nudge_certificates(
@@ -276,10 +278,10 @@ def nudge_certificates(
         message = outgoing.message
         mutations = []
         if type(message) in message_kinds:
-            mutations = list(_enumerate_mutations(context, message, in_proof=context.is_for(message, "certificate")))
+            mutations = list(_enumerate_mutations(context, message, in_proof=context.has_role(message, "certificate")))
 
         # Proposals are frequent, and the other messages with proofs are rare.
-        max_copies = 2 if context.is_for(message, "proposal") else 6
+        max_copies = 2 if context.has_role(message, "proposal") else 6
         for mutate in context.random.sample(mutations, min(len(mutations), max_copies)):
             forgery = mutate()
             if context.is_own(message):
@@ -307,7 +309,7 @@ def reflect_certificates(context: AttackContext, sender: OfficeId, message: Mess
 
 def _find_standalone_certificates(context: AttackContext, value: Any) -> Iterator[Message]:
     if isinstance(value, Struct) and not isinstance(value, Batch):
-        if context.is_for(value, "certificate") and getattr(value, "signers", None):
+        if context.has_role(value, "certificate") and getattr(value, "signers", None):
             yield value
         value = astuple(value)
     if isinstance(value, tuple):
@@ -333,7 +335,9 @@ def _enumerate_mutations(context: AttackContext, value: Any, *, in_proof: bool) 
         for mutate in _enumerate_mutations(context, value[index], in_proof=in_proof):
             yield partial(_replace_part, value, index, mutate)
     elif in_proof and isinstance(value, int):
-        yield from (partial(int, neighbour) for neighbour in (value - 1, value + 1) if 0 <= neighbour <= LARGEST)
+        yield from (
+            partial(int, neighbour) for neighbour in (value - 1, value + 1) if 0 <= neighbour <= MAX_FORGED_NUMBER
+        )
     elif in_proof and value in context.others:
         yield partial(context.random.choose, [office for office in (context.me, *context.others) if office != value])
 
@@ -345,11 +349,11 @@ def _replace_part(value: Any, key: str | int, make_part: Callable[[], Any]) -> A
     return (*value[:key], make_part(), *value[key + 1 :])
 
 
-def not_signed(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_invalid_signature(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Replace the signature with invalid bytes."""
-    return with_field(message, kind.signature, garbled(message)) if kind.signature else None
+    return with_field(message, kind.signature, make_invalid_signature(message)) if kind.signature else None
 
 
-def last_place(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+def with_zero_height(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Report an empty ledger when asked for its height."""
     return with_field(message, kind.height, 0) if kind.height else None

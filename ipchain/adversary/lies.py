@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Final, NamedTuple
 
-from ipchain.adversary.message_parts import is_list, parts
+from ipchain.adversary.message_parts import is_list, list_parts
 from ipchain.consensus.core import Message
 from ipchain.names import Micros, OfficeId
 
@@ -29,27 +29,29 @@ class Lie(NamedTuple):
     truth: Message | None
 
 
-RECORDED: Final[ContextVar[list[Lie] | None]] = ContextVar("recorded lies", default=None)
+RECORDED_LIES: Final[ContextVar[list[Lie] | None]] = ContextVar("recorded lies", default=None)
 
 
 @contextmanager
-def recorded_lies() -> Iterator[list[Lie]]:
+def record_lies() -> Iterator[list[Lie]]:
     """Collect the lies of the simulations that this thread runs meanwhile. Their traces are not affected."""
     lies: list[Lie] = []
-    token = RECORDED.set(lies)
+    token = RECORDED_LIES.set(lies)
     try:
         yield lies
     finally:
-        RECORDED.reset(token)
+        RECORDED_LIES.reset(token)
 
 
-def changes(original: object, altered: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, object, object]]:
+def diff_messages(
+    original: object, altered: object, path: tuple[str, ...] = ()
+) -> Iterator[tuple[str, object, object]]:
     """Yield each field in which two messages differ: its path, such as `prepared.round`, and both values.
 
     Items that only moved within their list are left out.
     """
-    old_parts = parts(original)
-    new_parts = parts(altered)
+    old_parts = list_parts(original)
+    new_parts = list_parts(altered)
     if type(original) is not type(altered) or len(old_parts) != len(new_parts) or not old_parts:
         if original != altered:
             yield ".".join(path), original, altered
@@ -65,4 +67,4 @@ def changes(original: object, altered: object, path: tuple[str, ...] = ()) -> It
             comparisons = [(index, old_parts[index], new_part) for index, new_part in replacements]
 
     for name, old_part, new_part in comparisons:
-        yield from changes(old_part, new_part, (*path, str(name)))
+        yield from diff_messages(old_part, new_part, (*path, str(name)))

@@ -24,7 +24,7 @@ _LEAVES: Final = frozenset((int, bytes, str, Batch))
 _COLLECTIONS: Final = (tuple, list, dict)
 
 
-def parts(value: object) -> Sequence[Any]:
+def list_parts(value: object) -> Sequence[Any]:
     """List the fields of a struct, or the items of a tuple, list or dict. A leaf has none."""
     if type(value) in _LEAVES:
         return ()
@@ -37,7 +37,7 @@ def parts(value: object) -> Sequence[Any]:
 
 def with_parts(value: Any, new_parts: Sequence[Any]) -> Any:
     """Copy the value with these parts. Return the value itself if no part changes."""
-    old_parts = parts(value)
+    old_parts = list_parts(value)
     if len(old_parts) == len(new_parts) and all(map(is_, old_parts, new_parts)):
         return value
     if isinstance(value, Struct):
@@ -54,7 +54,7 @@ def with_parts(value: Any, new_parts: Sequence[Any]) -> Any:
 def walk(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
     """Yield the value and all its nested parts with their paths, outer ones first."""
     yield path, value
-    for index, part in enumerate(parts(value)):
+    for index, part in enumerate(list_parts(value)):
         yield from walk(part, (*path, index))
 
 
@@ -62,24 +62,24 @@ def with_part(value: Any, path: Path, new_part: object) -> Any:
     """Copy the value, replacing the part at the end of the path."""
     if not path:
         return new_part
-    new_parts = list(parts(value))
+    new_parts = list(list_parts(value))
     new_parts[path[0]] = with_part(new_parts[path[0]], path[1:], new_part)
     return with_parts(value, new_parts)
 
 
-def rewritten(value: Any, rule: Callable[[Any], Any]) -> Any:
+def rewrite_parts(value: Any, rule: Callable[[Any], Any]) -> Any:
     """Apply the rule to every nested part, inner ones first, and then to the value itself."""
-    if old_parts := parts(value):
-        value = with_parts(value, [rewritten(part, rule) for part in old_parts])
+    if old_parts := list_parts(value):
+        value = with_parts(value, [rewrite_parts(part, rule) for part in old_parts])
     return rule(value)
 
 
 def is_list(value: object) -> bool:
     """Return whether the value is a collection of items of one type, unlike a pair such as (office, signature)."""
-    return isinstance(value, _COLLECTIONS) and len({type(part) for part in parts(value)}) <= 1
+    return isinstance(value, _COLLECTIONS) and len({type(part) for part in list_parts(value)}) <= 1
 
 
-def optional_places(value: object) -> frozenset[int]:
+def find_optional_fields(value: object) -> frozenset[int]:
     """Find the indexes of the value's fields that may be None."""
     value_type: type = type(value)
     return _find_optional_fields_of_type(value_type)
@@ -97,24 +97,24 @@ def _find_optional_fields_of_type(value_type: type) -> frozenset[int]:
     )
 
 
-def proofs(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def find_proofs(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
     """Yield the outermost proofs in a value with their paths, including empty ones."""
-    optional_indexes = optional_places(value)
-    for index, part in enumerate(parts(value)):
+    optional_indexes = find_optional_fields(value)
+    for index, part in enumerate(list_parts(value)):
         if index in optional_indexes or is_list(part):
             yield (*path, index), part
-        elif parts(part):
-            yield from proofs(part, (*path, index))
+        elif list_parts(part):
+            yield from find_proofs(part, (*path, index))
 
 
-def claims(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def find_claim_values(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
     """Yield the leaves of a value that are outside every proof, with their paths."""
-    optional_indexes = optional_places(value)
-    for index, part in enumerate(parts(value)):
+    optional_indexes = find_optional_fields(value)
+    for index, part in enumerate(list_parts(value)):
         if index in optional_indexes or is_list(part):
             continue
-        if parts(part):
-            yield from claims(part, (*path, index))
+        if list_parts(part):
+            yield from find_claim_values(part, (*path, index))
         else:
             yield (*path, index), part
 
@@ -126,7 +126,7 @@ def is_plain(message_type: type) -> bool:
 
 
 @cache
-def votes_among(message_types: tuple[type, ...]) -> frozenset[type]:
+def find_vote_types(message_types: tuple[type, ...]) -> frozenset[type]:
     """Guess which types are votes: those that have a digest or signature, but no batch and no list.
 
     In a protocol without such messages, the votes are those that have a batch and no list.
@@ -167,7 +167,7 @@ def _find_content_types(declared: inspect.Type, enclosing_types: tuple[type, ...
         yield from _find_content_types(inner_type, enclosing_types)
 
 
-def keeps_to_types(message: Struct) -> bool:
+def is_decodable(message: Struct) -> bool:
     """Return whether the message matches its declared types, so that a real office could decode it."""
     try:
         msgspec.msgpack.decode(encode(message), type=type(message))

@@ -7,7 +7,7 @@ from typing import Any
 from ipchain.adversary.attack_context import AttackContext, OutgoingMessage
 from ipchain.adversary.blank_signatures import BlankSignatures
 from ipchain.adversary.forger import Forger
-from ipchain.adversary.message_parts import keeps_to_types
+from ipchain.adversary.message_parts import is_decodable
 from ipchain.consensus.core import Message, Send
 from ipchain.consensus.plugin_core import wire_types
 from ipchain.names import Micros, OfficeId
@@ -94,7 +94,7 @@ class PluginLiar:
 
     def _wrap_forgery(self, send: Send, method: object, after_us: Micros) -> OutgoingMessage:
         message_type = type(send.message)
-        if not self._is_protocol_message(send.message) or not keeps_to_types(send.message):
+        if not self._is_protocol_message(send.message) or not is_decodable(send.message):
             raise make_plugin_error(
                 self._name, f"this {message_type.__name__} does not fit the types of the protocol", method
             )

@@ -2,46 +2,50 @@
 
 from collections.abc import Sequence
 
-from ipchain.adversary.attack_context import AttackContext, OnSend, OutgoingMessage, other_batch
+from ipchain.adversary.attack_context import AttackContext, OnSend, OutgoingMessage, make_conflicting_batch
 from ipchain.consensus.core import Message
 from ipchain.consensus.message_table import Role, field_of, with_field
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.office.messages import Relay
 
 # Keys in `AttackContext.memory`.
-OLD = "old words"
-VOTES = "last votes"
-LAST = "last proposal"
+OLD_MESSAGES_KEY = "old words"
+LAST_VOTES_KEY = "last votes"
+LAST_PROPOSAL_KEY = "last proposal"
 
 PAUSE_US: Micros = 300 * MILLISECOND
 
 
-def just_in_time(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+def delay_until_timeout(
+    context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
+) -> Sequence[OutgoingMessage]:
     """Delay proposals and votes so that they arrive at about the time when the others time out."""
     delay_us = context.message_table.leader_timeout_us(context.settings) * 9 // 10
     return [
         outgoing._replace(after_us=outgoing.after_us + delay_us, is_false=True)
-        if context.is_for(outgoing.message, "proposal", "vote")
+        if context.has_role(outgoing.message, "proposal", "vote")
         else outgoing
         for outgoing in outbox
     ]
 
 
-def trickle(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+def trickle_votes(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Send a vote to one office after another, with a pause in between."""
     return [
         outgoing._replace(after_us=outgoing.after_us + index * PAUSE_US, is_false=index > 0 or outgoing.is_false)
-        if context.is_for(outgoing.message, "vote")
+        if context.has_role(outgoing.message, "vote")
         else outgoing
         for index, outgoing in enumerate(outbox)
     ]
 
 
-def stale(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+def replay_old_message(
+    context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
+) -> Sequence[OutgoingMessage]:
     """Send an old message along with every new one."""
-    if not outbox or not context.is_for(outbox[0].message, "proposal", "vote", "change", "certificate", "checkpoint"):
+    if not outbox or not context.has_role(outbox[0].message, "proposal", "vote", "change", "certificate", "checkpoint"):
         return outbox
-    old_messages = context.memory.setdefault(OLD, [])
+    old_messages = context.memory.setdefault(OLD_MESSAGES_KEY, [])
     replayed_message = context.random.choose(old_messages) if old_messages else None
     old_messages.append(outbox[0].message)
     del old_messages[1:-200]
@@ -57,13 +61,13 @@ def vote_after_timeout(
     context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
 ) -> Sequence[OutgoingMessage]:
     """Keep voting for a leader's proposals after timing out on it."""
-    votes = context.memory.setdefault(VOTES, [])
+    votes = context.memory.setdefault(LAST_VOTES_KEY, [])
     new_outbox = list(outbox)
     for outgoing in outbox:
-        if context.is_for(outgoing.message, "vote") and outgoing.message not in votes[-3:]:
+        if context.has_role(outgoing.message, "vote") and outgoing.message not in votes[-3:]:
             votes.append(outgoing.message)
             del votes[:-3]
-        elif context.is_for(outgoing.message, "change"):
+        elif context.has_role(outgoing.message, "change"):
             new_outbox += (OutgoingMessage(outgoing.to, vote, outgoing.after_us, is_false=True) for vote in votes)
     return new_outbox
 
@@ -75,22 +79,22 @@ def withhold(*roles: Role) -> OnSend:
     """Build an attack that drops every message in one of these roles."""
 
     def on_send(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-        return [outgoing for outgoing in outbox if not context.is_for(outgoing.message, *roles)]
+        return [outgoing for outgoing in outbox if not context.has_role(outgoing.message, *roles)]
 
     return on_send
 
 
-def silent(_context: AttackContext, _now: Micros, _outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+def drop_all(_context: AttackContext, _now: Micros, _outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Drop every outgoing message."""
     return ()
 
 
-def selective(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+def drop_for_half(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Drop the messages to half of the honest offices."""
-    return [outgoing for outgoing in outbox if not context.gets_conflicting(outgoing.to)]
+    return [outgoing for outgoing in outbox if not context.receives_conflicting(outgoing.to)]
 
 
-def victim(context: AttackContext) -> OfficeId:
+def pick_victim(context: AttackContext) -> OfficeId:
     """Pick the office to censor or impersonate: the first honest one."""
     return next((office for office in context.others if office not in context.liars), context.others[0])
 
@@ -99,7 +103,7 @@ def censor(context: AttackContext, _sender: OfficeId, message: Message) -> Messa
     """Drop incoming entries of one office, so that they are never proposed."""
     if type(message) is not Relay:
         return message
-    censored_office = victim(context)
+    censored_office = pick_victim(context)
     remaining_entries = tuple(entry for entry in message.entries if entry.content.office != censored_office)
     if len(remaining_entries) == len(message.entries):
         return message
@@ -121,14 +125,14 @@ def campaign_early(context: AttackContext, _now: Micros) -> Sequence[OutgoingMes
 
 def remember_proposal(context: AttackContext, _sender: OfficeId, message: Message) -> Message | None:
     """Keep the leader's proposal for `propose_out_of_turn`."""
-    if context.is_for(message, "proposal"):
-        context.memory[LAST] = [message]
+    if context.has_role(message, "proposal"):
+        context.memory[LAST_PROPOSAL_KEY] = [message]
     return message
 
 
 def propose_out_of_turn(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Claim to lead the next round, and send a proposal that conflicts with the leader's."""
-    proposals = context.memory.pop(LAST, [])
+    proposals = context.memory.pop(LAST_PROPOSAL_KEY, [])
     if not proposals:
         return ()
     (proposal,) = proposals
@@ -139,5 +143,5 @@ def propose_out_of_turn(context: AttackContext, _now: Micros) -> Sequence[Outgoi
 
     round_path = kind.round or kind.height
     next_round_proposal = with_field(proposal, round_path, field_of(proposal, round_path) + 1)
-    message = context.signed(kind.with_batch(next_round_proposal, other_batch(batch)))
+    message = context.signed(kind.with_batch(next_round_proposal, make_conflicting_batch(batch)))
     return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]

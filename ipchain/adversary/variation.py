@@ -12,7 +12,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.adversary.attack_context import AttackContext, OutgoingMessage
-from ipchain.adversary.forgery import LARGEST, TEN_YEARS_US, forged_entry
+from ipchain.adversary.forgery import MAX_FORGED_NUMBER, TEN_YEARS_US, make_forged_entry
 from ipchain.consensus.core import Message
 from ipchain.consensus.message_table import field_of
 from ipchain.ledger.block import Batch
@@ -21,15 +21,17 @@ from ipchain.names import Micros, OfficeId, Signature
 from ipchain.office.messages import Relay
 
 
-def vary_own(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+def mutate_own_messages(
+    context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
+) -> Sequence[OutgoingMessage]:
     """Send mutated copies before each message, different ones to each receiver. Rarer messages get more copies."""
     message = outbox[0].message
-    if type(message) is Relay or (context.is_for(message, "vote") and context.random.happens(1, 2)):
+    if type(message) is Relay or (context.has_role(message, "vote") and context.random.happens(1, 2)):
         return outbox
 
-    if context.is_for(message, "change"):
+    if context.has_role(message, "change"):
         copy_count = 6
-    elif context.is_for(message, "proposal", "certificate"):
+    elif context.has_role(message, "proposal", "certificate"):
         copy_count = 2
     else:
         copy_count = 1
@@ -41,10 +43,10 @@ def vary_own(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMess
     return [*copies, *outbox]
 
 
-def vary_others(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
+def forward_mutated_messages(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
     """Sometimes forward an honest office's message: unchanged, with this office's signature, or mutated."""
     rng = context.random
-    is_rare = context.is_for(message, "change")
+    is_rare = context.has_role(message, "change")
     if sender in context.liars or type(message) is Relay or not rng.happens(1, 2 if is_rare else 8):
         return ()
 
@@ -77,7 +79,7 @@ def _mutate(context: AttackContext, value: Any) -> Any:
         case bool():
             return not value
         case int():
-            return min(LARGEST, abs(value + rng.choose((-1, 1))))
+            return min(MAX_FORGED_NUMBER, abs(value + rng.choose((-1, 1))))
         case bytes():
             return value[::-1]
         case str():
@@ -135,7 +137,7 @@ def _mutate_batch(context: AttackContext, batch: Batch) -> Batch:
     elif variant == 1:
         proposed_at = context.random.choose((0, proposed_at + TEN_YEARS_US))
     elif variant == 2 or not entries:
-        entries = (*entries, forged_entry(context))
+        entries = (*entries, make_forged_entry(context))
     else:
         entries = (*entries[:-1], SignedTransaction(entries[-1].body, Signature(entries[-1].signature[::-1])))
     return Batch(proposer, proposed_at, entries)

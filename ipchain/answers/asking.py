@@ -12,23 +12,23 @@ from msgspec.structs import replace
 from ipchain.answers import causes
 from ipchain.answers.model import Asked, Cause, Rerun
 from ipchain.answers.replays import can_replay
-from ipchain.answers.replies import asked, reply_to
-from ipchain.answers.standard_questions import further_questions, standard_questions
+from ipchain.answers.replies import localize_reply, reply_to
+from ipchain.answers.standard_questions import list_further_questions, list_standard_questions
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.problems import ScenarioError, truncate
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.loader import question_of
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.loader import build_question as question_of
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.questions import SLOTS, Question, QuestionKind
-from ipchain.sentences.catalogue import ENGLISH, Language, language_of
+from ipchain.scenario.sections.questions import QUESTION_SLOTS, Question, QuestionKind
+from ipchain.sentences.catalogue import ENGLISH, Language, parse_language
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean
 
-Spelling = Callable[[str, str, dict[str, str], tuple[str, ...]], str]
+UsageFormatter = Callable[[str, str, dict[str, str], tuple[str, ...]], str]
 """Formats the command or call that asks a question, from its kind, first slot, other slots and `but_for` changes."""
 
 _say: Final = Section("asking")
@@ -60,16 +60,16 @@ class Offers(Struct, frozen=True):
         """Format each question, with the way to ask it on the next line. Raises UsageError for an unknown language."""
         lines: list[str] = []
         for offer in self:
-            lines += (offer.question.in_language(language_of(language)), f"  {offer.how}")
+            lines += (offer.question.in_language(parse_language(language)), f"  {offer.how}")
         return "\n".join(map(escape_controls, lines))
 
 
-def offers_of(run: RunFacts, format_usage: Spelling, kind: str = "") -> Offers:
+def list_answerable_questions(run: RunFacts, format_usage: UsageFormatter, kind: str = "") -> Offers:
     """List the questions whose subject occurs in the run. An empty `kind` means questions of all kinds."""
-    kinds = list(SLOTS)
-    suggested_questions = [*standard_questions(run), *further_questions(run)]
+    kinds = list(QUESTION_SLOTS)
+    suggested_questions = [*list_standard_questions(run), *list_further_questions(run)]
     suggested_questions.sort(key=lambda question: kinds.index(question.kind))
-    scenario_questions = [replace(question, like=None) for question in questions_of(run.scenario)]
+    scenario_questions = [replace(question, like=None) for question in list_questions(run.scenario)]
 
     offers: dict[Question, Offer] = {}
     for question in (*scenario_questions, *suggested_questions):
@@ -79,12 +79,12 @@ def offers_of(run: RunFacts, format_usage: Spelling, kind: str = "") -> Offers:
         if plain_question in offers:
             continue
 
-        answered = asked(question, reply_to(run, question))
+        answered = localize_reply(question, reply_to(run, question))
         if answered.value is None or (answered.value == "unknown" and question.kind in {"always", "metric"}):
             continue
 
         other_slots = dict(answered.slots)
-        first_value = other_slots.pop(SLOTS[question.kind][0], "")
+        first_value = other_slots.pop(QUESTION_SLOTS[question.kind][0], "")
         usage = format_usage(answered.kind, first_value, other_slots, question.but_for)
         offers[plain_question] = Offer(
             kind=answered.kind, slots=answered.slots, but_for=question.but_for, question=answered.question, how=usage
@@ -92,20 +92,20 @@ def offers_of(run: RunFacts, format_usage: Spelling, kind: str = "") -> Offers:
     return Offers(tuple(offers.values()))
 
 
-def kind_of(word: str) -> QuestionKind:
+def parse_question_kind(word: str) -> QuestionKind:
     """Parse the name of a question kind, in which hyphens may stand for underscores. Raises UsageError."""
-    for kind in SLOTS:
+    for kind in QUESTION_SLOTS:
         if kind == word.replace("-", "_"):
             return kind
-    hint = did_you_mean(word, SLOTS) or f"write one of {', '.join(SLOTS)}"
+    hint = did_you_mean(word, QUESTION_SLOTS) or f"write one of {', '.join(QUESTION_SLOTS)}"
     raise UsageError(f"there is no kind of question '{truncate(word)}'; {hint}")
 
 
-def question_from(
+def build_question(
     scenario: Scenario, kind: QuestionKind, value: object, slots: Mapping[str, object], but_for: Sequence[str]
 ) -> Question:
     """Build and validate a question. `value` fills its first slot, unless it is None. Raises UsageError."""
-    first_slot = SLOTS[kind][0]
+    first_slot = QUESTION_SLOTS[kind][0]
     all_slots = dict(slots)
     if value is not None:
         if slots.get(first_slot) is not None:
@@ -126,20 +126,20 @@ def _format_first_error(error: ScenarioError) -> str:
     return " ".join((message, *first_error.advice))
 
 
-def answer_to(run: RunFacts, question: Question, *, searches: bool = False) -> Asked:
+def answer_question(run: RunFacts, question: Question, *, searches: bool = False) -> Asked:
     """Answer the question with its grounds, and test the changes that it lists. With `searches`, try others too.
 
     Raises UsageError if changes are to be tested and the run cannot be replayed.
     """
     reply = reply_to(run, question)
     if not (question.but_for or searches):
-        return asked(question, reply)
+        return localize_reply(question, reply)
     if not can_replay(run):
         reason = "it is one variant of a comparison" if run.scenario.cell else "it was live, or stopped before its end"
         remedy = "ask without changes, or run this story by itself, simulated and to its end"
         raise UsageError(f"this run cannot be played again with a change: {reason}; {remedy}")
 
-    find_causes = causes.why if searches else causes.but_for
+    find_causes = causes.search_causes if searches else causes.find_listed_causes
     tested_causes = find_causes(run, question, reply)
     tested_changes = {cause.change for cause in tested_causes}
     empty_changes = (
@@ -147,4 +147,4 @@ def answer_to(run: RunFacts, question: Question, *, searches: bool = False) -> A
         for change in question.but_for
         if change not in tested_changes
     )
-    return asked(question, reply, (*tested_causes, *empty_changes))
+    return localize_reply(question, reply, (*tested_causes, *empty_changes))

@@ -9,15 +9,15 @@ from contextlib import suppress
 from typing import Any, Final
 
 from ipchain.answers.model import Cause, Reply
-from ipchain.answers.replays import Replays, Tried, can_replay, deadline_of
+from ipchain.answers.replays import ReplayResult, Replays, can_replay, compute_replay_deadline
 from ipchain.answers.replies import reply_to
-from ipchain.answers.suspects import suspects
+from ipchain.answers.suspects import list_candidate_changes
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.changes import Change, Unplayable
-from ipchain.scenario.completing.change_names import change_name
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.completing.change_names import describe_change
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import as_sentence, make_literal_clause
 from ipchain.sentences.localized import in_every_language
@@ -30,26 +30,26 @@ _say: Final = Section("but-for")
 _VALUE_WITH_REASON: Final = re.compile(r"(?!at |for )[^:;()]+: [^;()]+")
 
 
-def causes_of(run: RunFacts, *, searches: bool = False) -> Causes:
+def find_all_causes(run: RunFacts, *, searches: bool = False) -> Causes:
     """Test the changes that each question lists. With `searches`, also search for causes of the first answer."""
-    deadline_ns = deadline_of(run)
+    deadline_ns = compute_replay_deadline(run)
     return tuple(
         _find_causes(run, question, None, deadline_ns, searches=searches and index == 0)
-        for index, question in enumerate(questions_of(run.scenario))
+        for index, question in enumerate(list_questions(run.scenario))
     )
 
 
-def but_for(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
+def find_listed_causes(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
     """Test the changes that the question lists.
 
     The result is empty if the run cannot be replayed: it was live, ended early, or is part of a larger run.
     """
-    return _find_causes(run, question, reply, deadline_of(run), searches=False)
+    return _find_causes(run, question, reply, compute_replay_deadline(run), searches=False)
 
 
-def why(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
+def search_causes(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
     """Test the listed changes, then search for other informative ones. It may be that none of them is decisive."""
-    return _find_causes(run, question, reply, deadline_of(run), searches=True)
+    return _find_causes(run, question, reply, compute_replay_deadline(run), searches=True)
 
 
 def _find_causes(
@@ -60,7 +60,7 @@ def _find_causes(
     reply = reply or reply_to(run, question)
     replays = Replays(run, question, reply, reply_to, deadline_ns)
 
-    trials: list[Tried[Reply]] = []
+    trials: list[ReplayResult[Reply]] = []
     invalid_changes: list[Cause] = []
     for change_text in dict.fromkeys(question.but_for):
         try:
@@ -72,7 +72,7 @@ def _find_causes(
             invalid_changes.append(Cause(change=change_text, finding="unknown", value=None, said=sentence))
 
     if searches:
-        candidates = suspects(run, question, replays.story)
+        candidates = list_candidate_changes(run, question, replays.story)
         listed_changes = [trial.change for trial in trials]
         trials += _try_candidates(replays, candidates, listed_changes, reply)
 
@@ -84,7 +84,7 @@ def _find_causes(
 
 def _try_candidates(
     replays: Replays[Reply], candidates: Iterable[str], listed_changes: list[Change], reply: Reply
-) -> Iterator[Tried[Reply]]:
+) -> Iterator[ReplayResult[Reply]]:
     """Replay with each candidate change that is not listed already, and yield the informative trials."""
     for change_text in candidates:
         with suppress(Unplayable):
@@ -104,7 +104,7 @@ def _is_same_change(first: Change, second: Change) -> bool:
     return first.gone == second.gone and first.altered == second.altered
 
 
-def _changes_only_burdens(trial: Tried[Reply], reply: Reply) -> bool:
+def _changes_only_burdens(trial: ReplayResult[Reply], reply: Reply) -> bool:
     """Return whether the answers differ in encumbrances alone. A licence is no cause of who owns a right."""
     if not trial.answer or trial.finding == "same":
         return False
@@ -118,14 +118,14 @@ def _strip_burdens(value: Any) -> Any:
     return {key: _strip_burdens(inner_value) for key, inner_value in value.items() if key != "burdens"}
 
 
-def _build_cause(run: RunFacts, trial: Tried[Reply], reply: Reply) -> Cause:
+def _build_cause(run: RunFacts, trial: ReplayResult[Reply], reply: Reply) -> Cause:
     change, finding, new_reply = trial
     has_metric_changed = new_reply and isinstance(new_reply.value, float) and new_reply.value != reply.value
     key = f"{finding}-figure" if has_metric_changed and finding != "decides" else finding
     clause = _say(
         key,
-        change=change_name(change, with_chaos(run.scenario), run.names),
-        answer=inset(new_reply.answer) if new_reply else "",
+        change=describe_change(change, expand_random_faults(run.scenario), run.names),
+        answer=parenthesise_reason(new_reply.answer) if new_reply else "",
     )
     return Cause(
         change=change.text,
@@ -135,7 +135,7 @@ def _build_cause(run: RunFacts, trial: Tried[Reply], reply: Reply) -> Cause:
     )
 
 
-def inset(answer: Sentence) -> Sentence:
+def parenthesise_reason(answer: Sentence) -> Sentence:
     """Rewrite `no: the right has ended` as `no (the right has ended)`, so that the answer can follow a colon."""
 
     def write(language: Language) -> str:

@@ -1,13 +1,16 @@
 """Describes an injected fault as the circumstance of an event, such as `while IP Australia was cut off`."""
 
-from ipchain.experiment.facts.run_facts import FaultSpan, RunFacts
+from ipchain.experiment.facts.records import FaultSpan
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.faults import Broker, FullDisk, Partition
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Sentence
 
 
-def during(run: RunFacts, at_us: Micros, office: OfficeId | None, *, is_named: bool = False) -> Sentence | None:
+def describe_active_fault(
+    run: RunFacts, at_us: Micros, office: OfficeId | None, *, is_named: bool = False
+) -> Sentence | None:
     """Describe the first fault that affected the office at this time, or return None if there was none.
 
     An `office` of None means any office. `is_named` says that the sentence already names the office, so that the
@@ -16,11 +19,11 @@ def during(run: RunFacts, at_us: Micros, office: OfficeId | None, *, is_named: b
     for span in run.faults:
         is_affected = office is None or office in span.offices or isinstance(span.fault.what, Broker)
         if is_affected and span.from_us <= at_us < span.until_us:
-            return circumstance_of(run, span, is_named=is_named and span.offices == (office,))
+            return describe_fault_span(run, span, is_named=is_named and span.offices == (office,))
     return None
 
 
-def circumstance_of(run: RunFacts, span: FaultSpan, *, is_named: bool = False) -> Sentence:
+def describe_fault_span(run: RunFacts, span: FaultSpan, *, is_named: bool = False) -> Sentence:
     """Describe a fault by what it did to the offices, or by its id if it has no simple description."""
     fault = span.fault
     details = fault.what

@@ -10,20 +10,20 @@ from typing import Final, NamedTuple
 from msgspec.structs import replace
 
 from ipchain.answers import deadlines, failures, faults
-from ipchain.answers.causes import Causes, causes_of
+from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.answers.diagnosis import diagnose_register
-from ipchain.answers.expected import expected_of
-from ipchain.answers.following import registry_lines
+from ipchain.answers.expected import summarise_expectations
+from ipchain.answers.following import describe_registry_steps
 from ipchain.answers.model import Answer, Asked, Draft, Reply, Statement, StepLine, Tone, Topic
 from ipchain.answers.remarks import collect_remarks
-from ipchain.answers.replies import asked, reply_to
-from ipchain.answers.steps import line_of, rules_of, when_decided
+from ipchain.answers.replies import localize_reply, reply_to
+from ipchain.answers.steps import describe_step, format_decision_time, list_refusal_rules
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.stalls import undecided
-from ipchain.scenario.checking.left_out import left_out
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.experiment.facts.stalls import list_undecided_requests
+from ipchain.scenario.checking.left_out import describe_omissions
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import Question, QuestionKind
-from ipchain.sentences.clauses import answer_clause, as_sentence, dated, round_duration
+from ipchain.sentences.clauses import answer_clause, as_sentence, round_duration, with_as_of_date
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
 
@@ -49,21 +49,21 @@ class _Subject(NamedTuple):
     source: str
 
 
-def answer_of(run: RunFacts, causes: Causes | None = None, draft: Draft | None = None) -> Answer:
+def build_answer(run: RunFacts, causes: Causes | None = None, draft: Draft | None = None) -> Answer:
     """Build the answer of a run in every language.
 
     Without `causes`, the scenario is replayed now with each change that its questions list under `but_for`.
     """
-    draft = draft or draft_of(run)
-    questions = questions_of(run.scenario)
-    causes = causes or causes_of(run)
-    answered_questions = tuple(map(asked, questions, draft.replies, causes))
+    draft = draft or build_draft(run)
+    questions = list_questions(run.scenario)
+    causes = causes or find_all_causes(run)
+    answered_questions = tuple(map(localize_reply, questions, draft.replies, causes))
 
     grounds = (ground for reply in draft.replies for ground in reply.because)
     first_ground = next(grounds, answer_clause("no-ground"))
     step_lines = tuple(_build_step_line(run, step_id, line, tone) for step_id, (line, tone) in draft.steps.items())
     subject = _find_subject(run, draft, questions[0])
-    model_limits = left_out(run.scenario, _collect_step_reasons(run), dict(deadlines.days_late(run)))
+    model_limits = describe_omissions(run.scenario, _collect_step_reasons(run), dict(deadlines.count_days_late(run)))
 
     return Answer(
         sentences=_list_opening_sentences(draft, answered_questions),
@@ -71,7 +71,7 @@ def answer_of(run: RunFacts, causes: Causes | None = None, draft: Draft | None =
         register=draft.register,
         law=as_sentence(first_ground),
         remarks=tuple(map(as_sentence, draft.remarks)),
-        expected=expected_of(run, draft.register).stored(),
+        expected=summarise_expectations(run, draft.register).stored(),
         steps=step_lines,
         topic=subject.topic,
         step=subject.step,
@@ -81,22 +81,22 @@ def answer_of(run: RunFacts, causes: Causes | None = None, draft: Draft | None =
     )
 
 
-def draft_of(run: RunFacts) -> Draft:
+def build_draft(run: RunFacts) -> Draft:
     """Build the clauses of the answer. Every legal claim states its date, or stands under a question that does."""
     register_state, failure = diagnose_register(run)
     failure_text = " ".join(filter(None, (failure.first, failure.more))) if failure else ""
     replies = tuple(
-        _drop_repeated_grounds(reply_to(run, question), failure_text) for question in questions_of(run.scenario)
+        _drop_repeated_grounds(reply_to(run, question), failure_text) for question in list_questions(run.scenario)
     )
 
-    step_lines = {step.id: line_of(run, step) for step in run.scenario.steps}
+    step_lines = {step.id: describe_step(run, step) for step in run.scenario.steps}
     if run.parts:
-        step_lines.update(registry_lines(run))
+        step_lines.update(describe_registry_steps(run))
     caveat = _find_caveat(run, failure)
 
     deciding_grounds = [reply.because[0] for reply in replies if reply.because]
     text_so_far = " ".join((failure_text, *deciding_grounds))
-    remarks = tuple(dated(remark, run.day) for remark in collect_remarks(run) if remark not in text_so_far)
+    remarks = tuple(with_as_of_date(remark, run.day) for remark in collect_remarks(run) if remark not in text_so_far)
 
     return Draft(
         failure=failure,
@@ -104,11 +104,14 @@ def draft_of(run: RunFacts) -> Draft:
         caveat=caveat,
         register=register_state,
         remarks=remarks,
-        steps={step_id: (dated(line, run.day, "line-as-of"), tone) for step_id, (line, tone) in step_lines.items()},
+        steps={
+            step_id: (with_as_of_date(line, run.day, "line-as-of"), tone)
+            for step_id, (line, tone) in step_lines.items()
+        },
     )
 
 
-def warnings_of(run: RunFacts) -> tuple[LocalizedText, ...]:
+def list_warnings(run: RunFacts) -> tuple[LocalizedText, ...]:
     """List the warnings that precede any answer: that the register failed, and that the run ended early."""
     register_state, failure = diagnose_register(run)
     warnings: list[Sentence | None] = []
@@ -134,10 +137,10 @@ def _list_opening_sentences(draft: Draft, answered_questions: tuple[Asked, ...])
 def _build_step_line(run: RunFacts, step_id: str, line: Sentence, tone: Tone) -> StepLine:
     return StepLine(
         step=step_id,
-        when=when_decided(run, step_id),
+        when=format_decision_time(run, step_id),
         became=line.stored(),
         tone=tone,
-        rules=tuple(map(as_sentence, rules_of(run, run.steps[step_id]))),
+        rules=tuple(map(as_sentence, list_refusal_rules(run, run.steps[step_id]))),
     )
 
 
@@ -186,6 +189,6 @@ def _find_caveat(run: RunFacts, failure: Statement | None) -> Sentence | None:
         return answer_clause("cut-short", at=round_duration(run.end_us), planned=run.scenario.duration_us)
     if failure is not None or run.parts:
         return None
-    if waiting_requests := undecided(run):
-        return failures.left_waiting(run, waiting_requests)
-    return faults.missed(run)
+    if waiting_requests := list_undecided_requests(run):
+        return failures.describe_waiting_requests(run, waiting_requests)
+    return faults.describe_untested_fault(run)

@@ -4,14 +4,14 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Final
 
-from ipchain.answers.grounds import grounds_of, is_period
-from ipchain.answers.states import parts_of
+from ipchain.answers.grounds import find_grounds_by_office, is_time_limit
+from ipchain.answers.states import list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.rights import periods
 from ipchain.rights.calendar import day_before
 from ipchain.rights.grounds import Grounds
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_profile import Confidence, Term
 from ipchain.rights.lifecycle import Phase, State
 from ipchain.rights.parts import RegisterPart
@@ -23,14 +23,14 @@ _STATES_AFTER_TERM: Final = frozenset({State.IN_GRACE, State.EXPIRED})
 _SUCCESSFUL_OUTCOMES: Final = frozenset({*TAKES_EFFECT, "accepted", "partly"})
 
 
-def deadlines(run: RunFacts, step: Step) -> list[Grounds]:
+def list_time_limits(run: RunFacts, step: Step) -> list[Grounds]:
     """List the time limits that the step had to meet, as each office computed them."""
     reason_code = run.results[step.id].reason
-    all_grounds = grounds_of(run, step).values()
-    return [grounds for grounds in all_grounds if grounds.last_day and is_period(grounds, reason_code)]
+    all_grounds = find_grounds_by_office(run, step).values()
+    return [grounds for grounds in all_grounds if grounds.last_day and is_time_limit(grounds, reason_code)]
 
 
-def open_to_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
+def describe_open_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
     """Point out each invalidity request that was refused as late, where absolute grounds have no time limit."""
     for step in run.steps.values():
         act = step.act
@@ -44,22 +44,22 @@ def open_to_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
             yield answer_clause("absolute-open", office=run.names.office(act.at_office), act=run.names.act(step))
 
 
-def days_late(run: RunFacts) -> Iterator[tuple[str, int]]:
+def count_days_late(run: RunFacts) -> Iterator[tuple[str, int]]:
     """Yield each step that had a time limit, with the days by which it missed the latest; 0 or less is in time."""
     for step in run.steps.values():
-        if last_days := [limit.last_day for limit in deadlines(run, step) if limit.last_day]:
+        if last_days := [limit.last_day for limit in list_time_limits(run, step) if limit.last_day]:
             decided_on = run.results[step.id].decided_on or run.day
             yield step.id, (decided_on - max(last_days)).days
 
 
-def unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
+def describe_unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
     """Point out the steps that were in time only thanks to a weekend for which the legal profile has no source."""
     for step in run.steps.values():
         result = run.results[step.id]
         if result.outcome not in _SUCCESSFUL_OUTCOMES:
             continue
 
-        for limit in deadlines(run, step):
+        for limit in list_time_limits(run, step):
             weekend = dict(limit.facts).get("calendar.weekend")
             if weekend is None or weekend.confidence is not Confidence.UNVERIFIED:
                 continue
@@ -70,9 +70,9 @@ def unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
                 yield answer_clause("moved-by-weekend", act=run.names.act(step), office=office, day=last_day)
 
 
-def earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
+def describe_earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
     """Point out the acts whose stated date of receipt precedes their submission. An empty `right` means all rights."""
-    steps = run.steps_on(right) if right else run.steps.values()
+    steps = run.list_steps_on(right) if right else run.steps.values()
     for step in steps:
         request = run.requests.get(step.id)
         if not step.received_on or not request:
@@ -86,21 +86,21 @@ def earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
             )
 
 
-def awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
+def describe_applications_awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
     """Point out the applications that are licensed for a royalty, and stay pending until a step decides them."""
     licensed_rights = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
     for right_id in dict.fromkeys(licensed_rights):
-        for part in parts_of(run, right_id):
+        for part in list_territorial_parts(run, right_id):
             if part.phase is Phase.PENDING and part.opposable_until is None and run.files[part.office].legal.is_known:
                 office = run.names.office(part.office)
                 yield answer_clause("awaits-grant", right=run.names.right(right_id), office=office)
 
 
-def terms_run_out(run: RunFacts) -> Iterator[Sentence]:
+def describe_expired_terms(run: RunFacts) -> Iterator[Sentence]:
     """Describe the terms that ended without a renewal, with the last day of their grace period."""
     for right_id in run.names.filings:
         offices_by_expiry: dict[tuple[str, date, date], list[Sentence]] = {}
-        for part in parts_of(run, right_id):
+        for part in list_territorial_parts(run, right_id):
             if not part.expires_on or not part.grace_until or part.state not in _STATES_AFTER_TERM:
                 continue
             if part.expires_on > part.stays[-1].since:  # the part reached this state before its term ended
@@ -122,8 +122,8 @@ def terms_run_out(run: RunFacts) -> Iterator[Sentence]:
 def _name_office(run: RunFacts, right_id: str, part: RegisterPart) -> Sentence:
     """Name the office of this part, with a mark if its dates rest on an unverified legal fact."""
     kind = run.law.rights[right_id].kind
-    law = office_law(run.files[part.office].legal)
+    law = build_office_law(run.files[part.office].legal)
     has_grace = part.state in _STATES_AFTER_TERM and not part.shares_term and kind in law.kinds
-    grounds = periods.to_renew(kind, part, law) if has_grace else periods.of_term(kind, part, law)
+    grounds = periods.find_renewal_period(kind, part, law) if has_grace else periods.cite_paid_term(kind, part, law)
     is_unverified = any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated)
     return run.names.marked(part.office, unverified=is_unverified)

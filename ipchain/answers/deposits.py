@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ipchain.answers.model import Statement
-from ipchain.answers.states import parts_of
+from ipchain.answers.states import list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.calendar import day_before
@@ -15,14 +15,14 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted
 
 
-def deposit_of(run: RunFacts, step: Step) -> Deposited | None:
+def find_deposit(run: RunFacts, step: Step) -> Deposited | None:
     """Find the deposit that a step made, or return None if it made none."""
     return run.law.deposits.get((step.office, step.id)) if step.is_deposit else None
 
 
-def of_deposit(run: RunFacts, step: Step) -> Statement | None:
+def describe_deposit(run: RunFacts, step: Step) -> Statement | None:
     """Say whether the step's deposit is erased, published or still held, and who had access. None if it has none."""
-    deposit = deposit_of(run, step)
+    deposit = find_deposit(run, step)
     if deposit is None:
         return None
 
@@ -54,7 +54,7 @@ def of_deposit(run: RunFacts, step: Step) -> Statement | None:
     return Statement("secret", summary, detail, f"EntryExecuted and ContentsTried {step.id}", step.id, decided_us)
 
 
-def of_step(run: RunFacts, step: Step) -> Statement | None:
+def describe_deposit_step(run: RunFacts, step: Step) -> Statement | None:
     """Give the result of a step that makes, verifies, publishes or erases a deposit.
 
     Return None for any other step, and for one that is refused or undecided.
@@ -62,14 +62,14 @@ def of_step(run: RunFacts, step: Step) -> Statement | None:
     act = step.act
     result = run.results[step.id]
     if not isinstance(act, Disclose | Prove | OnDeposit):
-        return of_deposit(run, step) if step.verb == "deposit" else None
+        return describe_deposit(run, step) if step.verb == "deposit" else None
 
     depositing_step = run.steps[act.contents_of]
-    deposit = deposit_of(run, depositing_step)
+    deposit = find_deposit(run, depositing_step)
     if deposit is None or result.outcome in {"", "refused"} or result.decided_us is None:
         return None
     if isinstance(act, OnDeposit):
-        return of_deposit(run, depositing_step)
+        return describe_deposit(run, depositing_step)
 
     verifiers = run.names.offices(act.to if isinstance(act, Disclose) else (act.at_office,))
     facts = {"offices": verifiers, "contents": act.contents_of, "day": format_date(deposit.day)}
@@ -85,7 +85,7 @@ def of_step(run: RunFacts, step: Step) -> Statement | None:
         waited_us = round_duration(result.decided_us - (result.due_us or 0))
         handover = answer_clause("deposit-handed", office=run.names.office(act.at_office), waited=waited_us)
         summary = join_clauses((summary, handover))
-    elif _was_expelled(run.ledger_of(step), deposit.office, result.decided_us):
+    elif _was_expelled(run.find_ledger(step), deposit.office, result.decided_us):
         detail = answer_clause("deposit-office-left", office=run.names.office(deposit.office))
     return Statement("secret", summary, detail, f"StepDecided {step.id}", step.id, result.decided_us)
 
@@ -98,22 +98,22 @@ def _was_expelled(run: RunFacts, office: OfficeId, until_us: Micros) -> bool:
     return False
 
 
-def erasures(run: RunFacts) -> Iterator[Sentence]:
+def describe_erasures(run: RunFacts) -> Iterator[Sentence]:
     """Say of each erased deposit that it is erased, and who had access to it."""
     for step in run.scenario.steps:
-        deposit = deposit_of(run, step)
+        deposit = find_deposit(run, step)
         if deposit is None or not deposit.is_erased(run.day):
             continue
-        statement = of_deposit(run, step)
+        statement = describe_deposit(run, step)
         if statement and statement.more:
             yield statement.first
             yield statement.more
 
 
-def without_filing(run: RunFacts) -> Iterator[Sentence]:
+def describe_unregistered_protection(run: RunFacts) -> Iterator[Sentence]:
     """Say where a right is protected without registration or excludes no independent creator, and until when."""
     for right_id, right in run.law.rights.items():
-        for part in parts_of(run, right_id):
+        for part in list_territorial_parts(run, right_id):
             legal_profile = run.files[part.office].legal
             clauses = []
             for fact_name in ("needs_entry", "excludes_others"):

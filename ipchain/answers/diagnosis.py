@@ -9,11 +9,11 @@ from msgspec.structs import replace
 
 from ipchain.answers import failures, moves
 from ipchain.answers.model import RegisterState, Statement
-from ipchain.answers.rewrites import of_rewrite
-from ipchain.answers.settings import with_its_cause
+from ipchain.answers.rewrites import describe_rewrite
+from ipchain.answers.settings import add_cause_to_failure
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import has_stalled
-from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, LINK_GUARANTEES
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS, LINK_GUARANTEES
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Sentence
 
@@ -42,31 +42,33 @@ def _diagnose_ledger(run: RunFacts) -> Diagnosis:
     split = run.split
     failure: Statement | None
     if split:
-        failure = failures.of_split(run, split)
-    elif rewrite := of_rewrite(run):
+        failure = failures.describe_split(run, split)
+    elif rewrite := describe_rewrite(run):
         return Diagnosis("broken", rewrite)
     else:
-        failure = failures.of_break(run) or failures.of_stall(run)
+        failure = failures.describe_violation(run) or failures.describe_stall(run)
     state = _STATE_BY_TOPIC.get(failure.topic, "whole") if failure else "whole"
 
     # If the offices keep deciding and only fail to catch up in time, an overload is the better explanation.
-    is_at_worst_late = not split and all(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in failures.breaks(run))
-    overload = failures.of_overload(run) if is_at_worst_late else None
+    is_at_worst_late = not split and all(
+        guarantee == AGREE_AFTER_FAULTS for guarantee, _ in failures.find_violated_guarantees(run)
+    )
+    overload = failures.describe_overload(run) if is_at_worst_late else None
     if overload and failure and has_stalled(run):
         return Diagnosis(state, replace(failure, more=overload.first))
     if overload:
         return Diagnosis(state, overload)
     if failure:
-        return Diagnosis(state, with_its_cause(run, failure))
+        return Diagnosis(state, add_cause_to_failure(run, failure))
     return Diagnosis(state, None)
 
 
 def _diagnose_linked_ledgers(run: RunFacts) -> Diagnosis:
     """Look for a violated guarantee of the links between the ledgers, then for a failure of one ledger."""
-    has_link_failed = any(guarantee in LINK_GUARANTEES for guarantee, _ in failures.breaks(run))
-    violation = failures.of_break(run) if has_link_failed else None
+    has_link_failed = any(guarantee in LINK_GUARANTEES for guarantee, _ in failures.find_violated_guarantees(run))
+    violation = failures.describe_violation(run) if has_link_failed else None
     if violation:
-        return Diagnosis("broken", moves.of_two_titles(run, violation))
+        return Diagnosis("broken", moves.describe_duplicate_title(run, violation))
 
     diagnoses = {ledger: _diagnose_ledger(ledger_run) for ledger, ledger_run in run.parts.items()}
     # A failed ledger is reported in preference to one that is only overloaded.

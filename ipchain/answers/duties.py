@@ -7,7 +7,7 @@ An `Account` holds the state of one such duty. This module turns accounts into t
 from collections.abc import Iterable, Iterator
 from datetime import date
 
-from ipchain.answers.states import at_the_latest
+from ipchain.answers.states import qualify_uncertain_end
 from ipchain.answers.unverified import fact_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
@@ -15,8 +15,8 @@ from ipchain.rights.accounts import Account
 from ipchain.rights.items import RENEWAL_FEE, ROYALTY
 from ipchain.rights.royalties import AFTER_END
 from ipchain.scenario.sections.steps import License
-from ipchain.sentences.amounts import in_currency
-from ipchain.sentences.clauses import MOST_LISTED, answer_clause, format_date, join_with_and, legal_clause
+from ipchain.sentences.amounts import format_currency_amount
+from ipchain.sentences.clauses import MAX_LISTED, answer_clause, format_date, join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence
 
 _STATES_BY_URGENCY = ("missed", "overdue", "stopped", "due", "running", "upcoming", "unknown")
@@ -47,7 +47,7 @@ def describe_duties(run: RunFacts, right: str) -> Iterator[Sentence]:
 def describe_most_urgent(run: RunFacts) -> Iterator[Sentence]:
     """Describe the most urgent duties across all rights, up to a limit that keeps the answer short."""
     accounts = (account for right in run.law.rights for account in run.law.accounts(right))
-    for account in _rank_by_urgency(accounts)[:MOST_LISTED]:
+    for account in _rank_by_urgency(accounts)[:MAX_LISTED]:
         yield from _describe_account(run, account)
 
 
@@ -81,7 +81,7 @@ def _describe_fee(run: RunFacts, account: Account) -> Sentence:
     else:
         _office, amount = account.owed[0]
     costs = (
-        answer_clause("duty-costs", amount=in_currency(amount, account.currency))
+        answer_clause("duty-costs", amount=format_currency_amount(amount, account.currency))
         if amount
         else answer_clause("duty-costs-unknown")
     )
@@ -99,7 +99,7 @@ def _describe_fee(run: RunFacts, account: Account) -> Sentence:
 
     clause = legal_clause(key, costs=costs, amount=amount, **names, **dates)
     if account.state == "missed":
-        return at_the_latest(clause, is_known=_is_lapse_date_known(run, account))
+        return qualify_uncertain_end(clause, is_known=_is_lapse_date_known(run, account))
     return clause
 
 
@@ -122,7 +122,10 @@ def _describe_royalty(run: RunFacts, account: Account) -> Iterator[Sentence]:
 
     debts = [
         answer_clause(
-            "royalty-to", amount=in_currency(amount, account.currency), party=run.names.party(creditor), number=amount
+            "royalty-to",
+            amount=format_currency_amount(amount, account.currency),
+            party=run.names.party(creditor),
+            number=amount,
         )
         for creditor, amount in account.owed
         if amount
@@ -134,7 +137,7 @@ def _describe_royalty(run: RunFacts, account: Account) -> Iterator[Sentence]:
 
     if account.after_end:
         key = "royalty-overpaid" if account.after_end == account.overpaid else "royalty-after-end"
-        amount = in_currency(account.after_end, account.currency)
+        amount = format_currency_amount(account.after_end, account.currency)
         yield legal_clause(
             key, amount=amount, number=account.after_end, day=format_date(account.right_ended_on or date.min), **names
         )

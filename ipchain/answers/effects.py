@@ -10,23 +10,23 @@ from typing import Final
 
 from ipchain.answers.unverified import effect_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.rights.legal_effect import FLAWS, Standing, standing_of
+from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing
 from ipchain.rights.legal_profile import Term
-from ipchain.scenario.reading.figures import term_text
+from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Step
-from ipchain.scenario.yaml.values import legal_term
+from ipchain.scenario.yaml.values import parse_legal_term
 from ipchain.sentences.amounts import translate_units
-from ipchain.sentences.citation import cited
+from ipchain.sentences.citation import cite_fact
 from ipchain.sentences.clauses import (
     answer_clause,
     as_clause,
+    describe_reason_code,
     format_date,
     join_clauses,
     join_with_and,
     legal_clause,
     make_literal_clause,
     question_clause,
-    reason,
 )
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
@@ -40,24 +40,24 @@ _MAX_NAMED_OFFICES: Final = 3
 _Rows = Sequence[EffectShown]
 
 
-def standing(row: EffectShown) -> Standing:
+def classify_effect(row: EffectShown) -> Standing:
     """Classify an act as in effect, ended, without effect, contested or unknown."""
-    return standing_of(row.has_effect, row.reason)
+    return classify_standing(row.has_effect, row.reason)
 
 
-def is_told(run: RunFacts, step: str) -> bool:
+def has_reportable_effect(run: RunFacts, step: str) -> bool:
     """Return whether the act was recorded, or counts in law although it was not."""
     rows = run.effects.get(step, ())
     is_entered = run.ruling(step) not in ("", "refused")
     return any(is_entered or row.has_effect == "yes" or row.reason == "crossed" for row in rows)
 
 
-def is_undone(run: RunFacts, step: Step) -> bool:
+def is_assignment_undone(run: RunFacts, step: Step) -> bool:
     """Return whether the step is an assignment that a decision on the title has undone."""
     return any(row.reason == "sale-undone" for row in run.effects.get(step.id, ()))
 
 
-def grounds_of_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iterator[Sentence]:
+def explain_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iterator[Sentence]:
     """Explain why an act has effect or not, beginning with the offices where it has none.
 
     Offices with the same reason share a clause. The act is named if its `step` is given.
@@ -86,11 +86,11 @@ def grounds_of_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> I
 def _format_fact(name: str, text: str) -> Sentence | LocalizedText:
     """Turn a fact as the trace stores it (a refusal code, a date or a period) into translatable text."""
     if name == "refusal":
-        return reason(text)
+        return describe_reason_code(text)
     if name == "on":
         return format_date(date.fromisoformat(text))
-    term = legal_term(text)
-    english_text = term_text(term) if isinstance(term, Term) else text
+    term = parse_legal_term(text)
+    english_text = format_legal_term(term) if isinstance(term, Term) else text
     return in_every_language(partial(translate_units, english_text))
 
 
@@ -101,12 +101,12 @@ def _cite_deciding_fact(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:
     fact_path, _, source, *_ = row.grounds[0]
     kind = run.law.rights[row.right].kind if row.right in run.law.rights else None
     fact = run.files[row.office].legal.fact(fact_path, kind)
-    yield answer_clause("source", text=cited(fact) if fact and fact.source == source else source)
+    yield answer_clause("source", text=cite_fact(fact) if fact and fact.source == source else source)
 
 
-def on_step_line(run: RunFacts, step: Step) -> Iterator[Sentence]:
+def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Describe what the step's outcome does not suggest, such as a recordal without effect, or effect without one."""
-    if not is_told(run, step.id):
+    if not has_reportable_effect(run, step.id):
         return
     rows = run.effects.get(step.id, ())
     is_entered = run.outcome(step.id) not in ("", "refused")
@@ -143,7 +143,7 @@ def _group_by_standing(rows: _Rows) -> dict[tuple[Standing, str, date | None], l
     """Group the rows by standing and date. Ended acts, and those contested for a flaw, are also grouped by reason."""
     groups: dict[tuple[Standing, str, date | None], list[EffectShown]] = {}
     for row in sorted(rows, key=lambda row: (row.has_effect == "unknown", row.since)):
-        state = standing(row)
+        state = classify_effect(row)
         shows_reason = state == "ended" or (state == "contested" and row.reason in FLAWS)
         reason_code = row.reason if shows_reason else ""
         iso_day = dict(row.facts).get("on")

@@ -1,6 +1,6 @@
 """The note on a holder whose entitlement to an international registration is not known.
 
-Only a party with a link to a member of the treaty may hold one (`rights.routes.refusal_of_holder`). Without a home
+Only a party with a link to a member of the treaty may hold one (`rights.routes.check_entitlement`). Without a home
 the register has no ground to refuse, so it accepts the act, and the answer says what that leaves open.
 """
 

@@ -2,16 +2,16 @@
 
 from collections.abc import Iterable, Iterator
 
-from ipchain.answers.failures import breaks
+from ipchain.answers.failures import find_violated_guarantees
 from ipchain.answers.model import RegisterState
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.scenario.sections.expectations import is_needed
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 
 
-def expected_of(run: RunFacts, register: RegisterState) -> Sentence:
+def summarise_expectations(run: RunFacts, register: RegisterState) -> Sentence:
     """Give the overall verdict in a few words, followed by the counts of checks behind it."""
     result = run.result
     switched_off = run.scenario.switched_off
@@ -42,7 +42,7 @@ def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sen
     yield answer_clause(key, count=sum(verdict.finding is Finding.HOLDS for verdict in counted), total=len(counted))
 
     unmet = [verdict for verdict in expectations if verdict.finding is not Finding.HOLDS]
-    if unmet and not any(is_needed(verdict.severity, strict=result.strict) for verdict in unmet):
+    if unmet and not any(decides_verdict(verdict.severity, strict=result.strict) for verdict in unmet):
         yield answer_clause("count-optional", count=len(unmet))
 
     guarantees = [verdict for verdict in result.verdicts if verdict.built_in]
@@ -68,7 +68,7 @@ def _classify_outcome(run: RunFacts, register: RegisterState, *, has_expectation
     if run.result.finding is Finding.DOES_NOT_HOLD:
         return "not"
     if register != "whole":
-        was_failure_expected = any(verdict.kind == "violates" for _, verdict in breaks(run))
+        was_failure_expected = any(verdict.kind == "violates" for _, verdict in find_violated_guarantees(run))
         return "failure" if was_failure_expected else "unasked"
     if run.result.finding is Finding.NOT_TESTED or run.result.ended != "completed":
         return "untested"

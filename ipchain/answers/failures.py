@@ -5,19 +5,21 @@ A failure is reported before every other topic, whatever the scenario expected.
 
 from collections.abc import Iterator, Sequence
 
-from ipchain.answers.circumstances import during
+from ipchain.answers.circumstances import describe_active_fault
 from ipchain.answers.model import Statement
-from ipchain.answers.owners import owners_of
+from ipchain.answers.owners import describe_owners
 from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.experiment.facts.overload import overload_of
-from ipchain.experiment.facts.run_facts import Request, RunFacts
+from ipchain.experiment.facts.overload import find_overload
+from ipchain.experiment.facts.records import Request
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.split import Side, Split
-from ipchain.experiment.facts.stalls import has_stalled, has_stopped, undecided
+from ipchain.experiment.facts.stalls import has_stalled, has_stopped, list_undecided_requests
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.office.endorsements import REFOUND
-from ipchain.scenario.completing.guarantees import ON_STRIKES
-from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, Always
-from ipchain.sentences.amounts import rate_figure
+from ipchain.scenario.completing.guarantees import FAULTS_STRIKE
+from ipchain.scenario.sections.expectations import Always
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS, GUARANTEE_DESCRIPTIONS
+from ipchain.sentences.amounts import format_measured_rate
 from ipchain.sentences.clauses import (
     answer_clause,
     as_clause,
@@ -30,7 +32,7 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EntryExecuted, RegisterShown
 
 
-def breaks(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
+def find_violated_guarantees(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
     """Yield each guarantee that was violated, with the verdict of the check that detected it."""
     guarantee_by_check = {
         expectation.id: expectation.check.guarantee
@@ -41,11 +43,15 @@ def breaks(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
         guarantee = verdict.id if verdict.built_in else guarantee_by_check.get(verdict.id, "")
         # A check of the kind "violates" expects the violation, so it holds when the guarantee does not.
         finding_if_violated = Finding.HOLDS if verdict.kind == "violates" else Finding.DOES_NOT_HOLD
-        if verdict.finding is finding_if_violated and guarantee in ANY_GUARANTEE and guarantee != ON_STRIKES:
+        if (
+            verdict.finding is finding_if_violated
+            and guarantee in GUARANTEE_DESCRIPTIONS
+            and guarantee != FAULTS_STRIKE
+        ):
             yield guarantee, verdict
 
 
-def of_split(run: RunFacts, split: Split) -> Statement:
+def describe_split(run: RunFacts, split: Split) -> Statement:
     """Say when the ledger split, which offices hold each branch, and which entries they lack."""
     split_us = round_duration(split.at_us)
     source = f"BlockCommitted of {' and '.join(split.offices)} at height {split.height}; LedgerShown"
@@ -93,7 +99,7 @@ def _describe_missing_entries(run: RunFacts, side: Side, other_side: Side) -> Se
     return answer_clause("split-lacks", count=len(missing_digests), **facts)
 
 
-def law_of_split(run: RunFacts, split: Split) -> Sentence:
+def describe_legal_effect_of_split(run: RunFacts, split: Split) -> Sentence:
     """Name a right whose owner differs between the branches, or else count the entries that some branch lacks."""
     side_by_office = {office: side for side in split.sides for office in side.offices}
     first_record_by_right: dict[str, RegisterShown] = {}
@@ -116,22 +122,22 @@ def law_of_split(run: RunFacts, split: Split) -> Sentence:
 
 
 def _describe_owners(run: RunFacts, record: RegisterShown) -> Sentence:
-    return answer_clause("right-at", right=owners_of(run, record.owners), office=run.names.office(record.office))
+    return answer_clause("right-at", right=describe_owners(run, record.owners), office=run.names.office(record.office))
 
 
-def of_break(run: RunFacts) -> Statement | None:
+def describe_violation(run: RunFacts) -> Statement | None:
     """Describe the first guarantee that was violated, or return None.
 
     Late agreement after faults comes last, and is left out while requests are undecided: a stall explains it better.
     """
-    violations = list(breaks(run))
+    violations = list(find_violated_guarantees(run))
     if not violations:
         return None
     guarantee, verdict = min(violations, key=_rank_violation)
 
     if guarantee != AGREE_AFTER_FAULTS:
-        summary = answer_clause("broke", guarantee=as_clause(ANY_GUARANTEE[guarantee]))
-    elif undecided(run):
+        summary = answer_clause("broke", guarantee=as_clause(GUARANTEE_DESCRIPTIONS[guarantee]))
+    elif list_undecided_requests(run):
         return None
     else:
         summary = answer_clause("broke-agreement")
@@ -144,23 +150,23 @@ def _rank_violation(violation: tuple[str, Verdict]) -> tuple[bool, int]:
     return guarantee == AGREE_AFTER_FAULTS, verdict.first_bad_at or 0
 
 
-def left_waiting(run: RunFacts, waiting: Sequence[Request]) -> Sentence:
+def describe_waiting_requests(run: RunFacts, waiting: Sequence[Request]) -> Sentence:
     """Say how many requests are undecided, at which offices, and how long the first has waited."""
     offices = run.names.offices(request.office for request in waiting)
-    waited_us = round_duration(run.waited(waiting[0]))
+    waited_us = round_duration(run.measure_wait(waiting[0]))
     return answer_clause("left-waiting", count=len(waiting), offices=offices, waited=waited_us)
 
 
-def of_overload(run: RunFacts) -> Statement | None:
+def describe_overload(run: RunFacts) -> Statement | None:
     """Give the offered load, the throughput and the growth of the queue. None if the register was not overloaded."""
-    overload = overload_of(run, run.timings) if run.scenario.load else None
+    overload = find_overload(run, run.timings) if run.scenario.load else None
     if overload is None:
         return None
 
     summary = answer_clause(
         "overload",
-        offered=rate_figure(overload.per_second(overload.offered)),
-        finished=rate_figure(overload.per_second(overload.finished)),
+        offered=format_measured_rate(overload.per_second(overload.offered)),
+        finished=format_measured_rate(overload.per_second(overload.finished)),
         queued=f"{overload.queued:,}",
         since=round_duration(overload.since_us),
         until=round_duration(overload.until_us),
@@ -169,15 +175,15 @@ def of_overload(run: RunFacts) -> Statement | None:
     return Statement("overload", summary, detail, "Requested and EntryExecuted", at_us=overload.until_us)
 
 
-def of_stall(run: RunFacts) -> Statement | None:
+def describe_stall(run: RunFacts) -> Statement | None:
     """Describe a stall, or return None if there was none.
 
     In a stall, requests stay undecided, and either no office makes progress or the faults ended long before.
     """
-    waiting = undecided(run)
+    waiting = list_undecided_requests(run)
     if not waiting:
         return None
-    is_overdue = any(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in breaks(run))
+    is_overdue = any(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in find_violated_guarantees(run))
     if not is_overdue and not has_stalled(run):
         return None
 
@@ -190,11 +196,13 @@ def of_stall(run: RunFacts) -> Statement | None:
         detail = answer_clause("stall-others", at=round_duration(last_entry_us))
 
     oldest_request = waiting[0]
-    active_fault = during(run, run.end_us - 1, oldest_request.office) or during(run, run.end_us - 1, None)
+    active_fault = describe_active_fault(run, run.end_us - 1, oldest_request.office) or describe_active_fault(
+        run, run.end_us - 1, None
+    )
     if active_fault:
         detail = join_clauses((detail, answer_clause("stall-ended", circumstance=active_fault)))
 
-    summary = answer_clause("stall", waiting=left_waiting(run, waiting))
+    summary = answer_clause("stall", waiting=describe_waiting_requests(run, waiting))
     source = f"Requested {oldest_request.id} without EntryExecuted"
     step_id = oldest_request.id if oldest_request.is_step else ""
     return Statement("stall", summary, detail, source, step_id, oldest_request.due_us)

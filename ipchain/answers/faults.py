@@ -3,24 +3,25 @@
 from collections.abc import Iterator
 from itertools import islice
 
-from ipchain.answers.circumstances import during
-from ipchain.answers.failures import left_waiting
+from ipchain.answers.circumstances import describe_active_fault
+from ipchain.answers.failures import describe_waiting_requests
 from ipchain.answers.model import Statement
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import Request, RunFacts
-from ipchain.experiment.facts.stalls import undecided
+from ipchain.experiment.facts.records import Request
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.facts.stalls import list_undecided_requests
 from ipchain.metrics.requests import IN_TIME_US
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.scenario.completing.guarantees import ON_STRIKES
+from ipchain.scenario.completing.guarantees import FAULTS_STRIKE
 from ipchain.sentences.clauses import answer_clause, as_clause, join_clauses, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, LedgerShown, OfficeStarted
 from ipchain.trace.events import EvidenceHeld, Lied
 
 
-def of_ledger(run: RunFacts) -> Statement:
+def describe_agreed_ledger(run: RunFacts) -> Statement:
     """Say that the offices agreed on one ledger, and how many entries it has. This fits any run without a split."""
-    entry_count = run.entered_after(-1)
+    entry_count = run.count_entries_after(-1)
     if not entry_count:
         summary = answer_clause("nothing-entered" if run.requests else "nothing-asked")
     elif len(run.profiles) == 1:
@@ -28,15 +29,17 @@ def of_ledger(run: RunFacts) -> Statement:
     else:
         key = "one-ledger-honest" if run.liars else "one-ledger"
         summary = answer_clause(key, offices=len(run.honest), count=entry_count)
-    return Statement("requests", summary, cost(run), "BlockCommitted and EntryExecuted of every office")
+    return Statement(
+        "requests", summary, describe_fault_impact(run), "BlockCommitted and EntryExecuted of every office"
+    )
 
 
-def of_loss(run: RunFacts) -> Statement:
+def describe_durability(run: RunFacts) -> Statement:
     """Say whether every committed block still exists at the end of the run."""
     end_heights = [event.height for _, event in run.events(LedgerShown)]
-    entry_count = run.entered_after(-1)
+    entry_count = run.count_entries_after(-1)
     if not end_heights or not entry_count:
-        return of_ledger(run)
+        return describe_agreed_ledger(run)
 
     blocks = [event for _, event in run.events(BlockCommitted)]
     committed_height = max((block.height for block in blocks), default=0)
@@ -49,10 +52,10 @@ def of_loss(run: RunFacts) -> Statement:
 
     first_fault_us = run.faults[0].from_us if run.faults else None
     source = "BlockCommitted, LedgerShown; LeaderChosen, Requested"
-    return Statement("fault", summary, cost(run), source, at_us=first_fault_us)
+    return Statement("fault", summary, describe_fault_impact(run), source, at_us=first_fault_us)
 
 
-def of_lost_vote(run: RunFacts) -> Statement | None:
+def describe_lost_votes(run: RunFacts) -> Statement | None:
     """Name an office that may have forgotten its votes, and say whether the others made progress. None if none did."""
     if not run.lost_votes:
         return None
@@ -66,25 +69,29 @@ def of_lost_vote(run: RunFacts) -> Statement | None:
     else:
         summary = answer_clause("vote-regained", office=office, since=since_us, until=round_duration(loss.until_us))
     return Statement(
-        "fault", summary, went_on(run, loss.since_us), f"StoreOpened of {loss.office}", at_us=loss.since_us
+        "fault",
+        summary,
+        describe_progress_since(run, loss.since_us),
+        f"StoreOpened of {loss.office}",
+        at_us=loss.since_us,
     )
 
 
-def missed(run: RunFacts) -> Sentence | None:
+def describe_untested_fault(run: RunFacts) -> Sentence | None:
     """Warn that a fault hit nothing, so that the run does not show how the register copes with it. Otherwise None."""
-    verdict = next((check for check in run.result.verdicts if check.built_in and check.id == ON_STRIKES), None)
+    verdict = next((check for check in run.result.verdicts if check.built_in and check.id == FAULTS_STRIKE), None)
     if verdict is None or not verdict.checks or verdict.finding is not Finding.NOT_TESTED or not run.result.complete:
         return None
     return answer_clause("fault-missed", what=as_clause(verdict.observed))
 
 
-def went_on(run: RunFacts, since_us: Micros) -> Sentence:
+def describe_progress_since(run: RunFacts, since_us: Micros) -> Sentence:
     """Say how many entries the register made after this time."""
-    entry_count = run.entered_after(since_us)
+    entry_count = run.count_entries_after(since_us)
     return answer_clause("went-on", count=entry_count) if entry_count else answer_clause("nothing-after")
 
 
-def cost(run: RunFacts, office: str = "") -> Sentence | None:
+def describe_fault_impact(run: RunFacts, office: str = "") -> Sentence | None:
     """Give the two most important consequences of the faults, or None if there is nothing to report.
 
     If there are fewer than two, add the longest wait: at `office` if one is given, else at any.
@@ -102,34 +109,38 @@ def _describe_longest_wait(run: RunFacts, office: str) -> Sentence | None:
         for request in run.requests.values()
         if office in {"", request.office} and (request.decided_us is not None or request.office in run.honest)
     ]
-    if not requests or undecided(run):
+    if not requests or list_undecided_requests(run):
         return None
 
-    slowest = max(requests, key=run.waited)
+    slowest = max(requests, key=run.measure_wait)
     if slowest.decided_us is None:
-        return left_waiting(run, [request for request in requests if request.decided_us is None])
-    if slowest.is_step and run.waited(slowest) >= IN_TIME_US:
+        return describe_waiting_requests(run, [request for request in requests if request.decided_us is None])
+    if slowest.is_step and run.measure_wait(slowest) >= IN_TIME_US:
         return None
-    return answer_clause("slowest", office=run.names.office(slowest.office), waited=round_duration(run.waited(slowest)))
+    return answer_clause(
+        "slowest", office=run.names.office(slowest.office), waited=round_duration(run.measure_wait(slowest))
+    )
 
 
-def asked_while(run: RunFacts, step_id: str) -> Sentence:
+def name_step_with_fault(run: RunFacts, step_id: str) -> Sentence:
     """Name the act of a step, with the fault that affected its office when it was submitted, if any."""
     act = run.names.act(run.steps[step_id])
     request = run.requests.get(step_id)
-    circumstance = during(run, request.due_us, request.office) if request else None
+    circumstance = describe_active_fault(run, request.due_us, request.office) if request else None
     return answer_clause("asked-while", act=act, circumstance=circumstance) if circumstance else act
 
 
-def wait_of(run: RunFacts, request: Request) -> Sentence | None:
+def describe_long_wait(run: RunFacts, request: Request) -> Sentence | None:
     """Say how long a step waited and how many later requests overtook it. None if it was in time or has no entry."""
-    if request.entry is None or run.waited(request) < IN_TIME_US:
+    if request.entry is None or run.measure_wait(request) < IN_TIME_US:
         return None
     return join_clauses((_describe_step_wait(run, request), _describe_overtaking(run, request, request.entry)))
 
 
 def _describe_step_wait(run: RunFacts, request: Request) -> Sentence:
-    return answer_clause("step-waited", act=asked_while(run, request.id), waited=round_duration(run.waited(request)))
+    return answer_clause(
+        "step-waited", act=name_step_with_fault(run, request.id), waited=round_duration(run.measure_wait(request))
+    )
 
 
 def _describe_overtaking(run: RunFacts, request: Request, entry: EntryExecuted) -> Sentence:
@@ -152,8 +163,8 @@ def _describe_overtaking(run: RunFacts, request: Request, entry: EntryExecuted) 
 
 def _describe_consequences(run: RunFacts) -> Iterator[Sentence]:
     """Yield the consequences of the faults, the most important first."""
-    if waiting := undecided(run):
-        yield left_waiting(run, waiting)
+    if waiting := list_undecided_requests(run):
+        yield describe_waiting_requests(run, waiting)
 
     if misbehaviour := run.events(Lied):
         byzantine_offices = run.names.offices(event.office for _, event in misbehaviour)
@@ -165,8 +176,8 @@ def _describe_consequences(run: RunFacts) -> Iterator[Sentence]:
 
     decided_steps = [request for request in run.requests.values() if request.is_step and request.decided_us is not None]
     if decided_steps:
-        slowest = max(decided_steps, key=run.waited)
-        if run.waited(slowest) >= IN_TIME_US:
+        slowest = max(decided_steps, key=run.measure_wait)
+        if run.measure_wait(slowest) >= IN_TIME_US:
             yield _describe_step_wait(run, slowest)
 
     yield from _describe_longest_lag(run)
@@ -190,7 +201,9 @@ def _describe_longest_lag(run: RunFacts) -> Iterator[Sentence]:
         return
 
     halfway_us = since_us + lag_us // 2
-    cause = during(run, since_us, office, is_named=True) or during(run, halfway_us, office, is_named=True)
+    cause = describe_active_fault(run, since_us, office, is_named=True) or describe_active_fault(
+        run, halfway_us, office, is_named=True
+    )
     circumstance = answer_clause("spaced", clause=cause) if cause else ""
     key = "fell-behind" if has_caught_up else "stayed-behind"
     yield answer_clause(key, office=run.names.office(office), lag=round_duration(lag_us), circumstance=circumstance)
@@ -212,7 +225,9 @@ def _find_block_arrival_times(run: RunFacts) -> dict[OfficeId, dict[Height, Micr
 def _describe_leaderless_time(run: RunFacts) -> Iterator[Sentence]:
     """Give the longest time without a leader that began during a fault, if it lasted at least half a second."""
     vacancies = run.leadership.vacancies(run.end_us)
-    durations = [end_us - start_us for start_us, end_us in vacancies if start_us and during(run, start_us, None)]
+    durations = [
+        end_us - start_us for start_us, end_us in vacancies if start_us and describe_active_fault(run, start_us, None)
+    ]
     longest_us = max(durations, default=0)
     if longest_us >= SECOND // 2:
         yield answer_clause("nobody-led", length=round_duration(longest_us))

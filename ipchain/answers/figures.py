@@ -4,40 +4,40 @@ from fractions import Fraction
 
 from msgspec.structs import replace
 
-from ipchain.checkers.cross_ledger.several_ledgers import checker_over_ledgers
-from ipchain.checkers.guarantees import when_of
-from ipchain.checkers.judge import limit_checker, show_events
+from ipchain.checkers.cross_ledger.several_ledgers import build_cross_ledger_checker
+from ipchain.checkers.guarantees import build_window
+from ipchain.checkers.judge import build_limit_checker, show_events
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.metrics.interop_metrics import InteropSource
 from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.metric import Folds
-from ipchain.metrics.usage import metered
+from ipchain.metrics.usage import attach_meters
 from ipchain.names import OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
-from ipchain.scenario.sections.metric_words import ANY_METRIC, LINK_METRICS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.amounts import Amount
 
-Figure = tuple[Fraction | None, int]
+MetricReading = tuple[Fraction | None, int]
 """A value and its number of samples. The value is None if the run has too few, or did not keep the data."""
 
 
-def limit_of(question: Question) -> Expectation:
+def build_metric_check(question: Question) -> Expectation:
     """Turn a question on a metric into a limit that every value meets, so that a checker can compute the metric."""
     office = OfficeId(question.at_office) or None
     template = question.like or Expectation("asked", "limit", Limit(question.name, ""), "should", "", "", "", 0)
     verb = template.check.of if isinstance(template.check, Limit) else None
-    check = Limit(question.name, question.stat or ANY_METRIC[question.name].stat, verb, office, low=Fraction(0))
+    check = Limit(question.name, question.stat or ALL_METRICS[question.name].stat, verb, office, low=Fraction(0))
     return replace(template, check=check)
 
 
-def interoperability_of(result: Result) -> Interoperability:
+def measure_interoperability(result: Result) -> Interoperability:
     """Return the run's own measures of interoperability. Those of a stored run are taken from its trace."""
     return result.interoperability or Interoperability(result.scenario, result.trace.compact, result.on_record)
 
 
-def figure_in(run: RunFacts, limit: Expectation) -> Figure:
+def read_metric(run: RunFacts, limit: Expectation) -> MetricReading:
     """Read the metric that the limit names. With several ledgers, a per-ledger metric is that of the worst ledger."""
     check = limit.check
     assert isinstance(check, Limit), check
@@ -46,30 +46,34 @@ def figure_in(run: RunFacts, limit: Expectation) -> Figure:
 
     measurement = next((candidate for candidate in run.result.measurements if candidate.name == check.metric), None)
     is_unfiltered = check.of is None and check.at_office is None
-    if measurement and check.stat in measurement.stats and is_unfiltered and when_of(limit).is_always:
+    if measurement and check.stat in measurement.stats and is_unfiltered and build_window(limit).is_always:
         return measurement.stats[check.stat], measurement.samples
     return _compute_from_trace(run, limit)
 
 
-def _read_worst_ledger(run: RunFacts, limit: Expectation, check: Limit) -> Figure:
+def _read_worst_ledger(run: RunFacts, limit: Expectation, check: Limit) -> MetricReading:
     readings: list[tuple[Fraction, int]] = []
     for ledger, ledger_run in run.parts.items():
         if limit.ledger in {"", ledger} and check.at_office in {None, *ledger_run.profiles}:
-            value, samples = figure_in(ledger_run, limit)
+            value, samples = read_metric(ledger_run, limit)
             if value is not None:
                 readings.append((value, samples))
 
     if not readings:
         return None, 0
-    return min(readings) if ANY_METRIC[check.metric].more_is_better else max(readings)
+    return min(readings) if ALL_METRICS[check.metric].more_is_better else max(readings)
 
 
-def _compute_from_trace(run: RunFacts, limit: Expectation) -> Figure:
+def _compute_from_trace(run: RunFacts, limit: Expectation) -> MetricReading:
     """Feed the trace to a checker of the limit, and take the value that it observed."""
     folds = Folds(run.scenario)
-    folds.of(InteropSource).measures = interoperability_of(run.result)
-    checker = checker_over_ledgers(limit, run.scenario) if run.parts else limit_checker(limit, run.scenario, folds)
-    show_events([checker], run.trace.compact, metered(folds, run.trace))
+    folds.of(InteropSource).measures = measure_interoperability(run.result)
+    checker = (
+        build_cross_ledger_checker(limit, run.scenario)
+        if run.parts
+        else build_limit_checker(limit, run.scenario, folds)
+    )
+    show_events([checker], run.trace.compact, attach_meters(folds, run.trace))
 
     verdict = checker.verdict(run.end_us)
     facts = getattr(verdict.observed, "facts", {})

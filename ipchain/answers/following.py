@@ -7,39 +7,39 @@ the registry revokes keys for all ledgers, and gives the spellings of a holder's
 from collections.abc import Iterator
 from functools import partial
 
-from ipchain.answers.effects import is_undone
+from ipchain.answers.effects import is_assignment_undone
 from ipchain.answers.model import Statement, Tone
-from ipchain.checkers.entries import TAKES_EFFECT
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.fit import fit_of, offices_needed, quorum_asked, smallest_change
+from ipchain.governance.fit import compute_fit, compute_required_quorum, count_offices_needed, find_remedies
 from ipchain.governance.motions import KIND_OF
-from ipchain.metrics.following import Constitutions, tests_of
+from ipchain.metrics.following import Constitutions, find_following_tests
 from ipchain.metrics.identities import Identities, Revocation
 from ipchain.metrics.packets import Journey
-from ipchain.scenario.completing.captions import purpose_of
-from ipchain.scenario.describing.fit_forecast import fit_text
-from ipchain.scenario.reading.figures import share_text
+from ipchain.scenario.completing.captions import describe_motion
+from ipchain.scenario.describing.fit_forecast import format_fit
+from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.following import DEFAULT_TEST
 from ipchain.scenario.sections.steps import Propose, Recognise, Step
 from ipchain.sentences.clauses import (
     answer_clause,
+    describe_reason_code,
     join_clauses,
     join_with_and,
     make_literal_clause,
-    reason,
     round_duration,
 )
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BallotTaken, HolderNamed, MotionOpened, OnLedger
 
 
-def of_decision(run: RunFacts, step: Step) -> Statement:
+def describe_followed_decision(run: RunFacts, step: Step) -> Statement:
     """Say whether the receiving ledger followed the decision, and what would have helped if it had too few votes."""
     assert isinstance(step.act, Recognise), step
     proposal = run.steps[step.act.source]
     assert isinstance(proposal.act, Propose), proposal
-    purpose = run.names.written(partial(purpose_of, proposal.act.content))
+    purpose = run.names.written(partial(describe_motion, proposal.act.content))
     facts = {"receiver": step.ledger, "sender": proposal.ledger, "purpose": purpose}
     result = run.results[step.id]
     journey = next((candidate for candidate in run.journeys if candidate.step == step.id), None)
@@ -48,7 +48,7 @@ def of_decision(run: RunFacts, step: Step) -> Statement:
     if not result.outcome:
         summary = answer_clause("follows-waiting", **facts)
     elif journey is None or result.reason not in {"", "votes-not-enough-here"}:
-        summary = answer_clause("follows-refused", reason=reason(result.reason), **facts)
+        summary = answer_clause("follows-refused", reason=describe_reason_code(result.reason), **facts)
     else:
         counts = _count_votes(run, journey, step.ledger)
         if not result.reason:
@@ -80,14 +80,14 @@ def _count_votes(run: RunFacts, journey: Journey, receiver: str) -> dict[str, in
 
     constitutions = _find_constitutions_before(run, journey.taken_at)
     kind = KIND_OF[type(constitutions.contents[motion])]
-    test = tests_of(run.scenario, journey.sender, receiver).get(kind, DEFAULT_TEST)
+    test = find_following_tests(run.scenario, journey.sender, receiver).get(kind, DEFAULT_TEST)
     rule = constitutions.of[receiver].rule_for(kind)
 
     if test == "own-quota":
-        quorum = quorum_asked(rule, member_count)
+        quorum = compute_required_quorum(rule, member_count)
         if turnout < quorum:
             return {"voted": turnout, "members": member_count, "needed": quorum}
-    needed = offices_needed(test, rule, member_count, turnout)
+    needed = count_offices_needed(test, rule, member_count, turnout)
     return {"yes": ballots.count("yes"), "members": member_count, "needed": needed}
 
 
@@ -100,19 +100,21 @@ def _describe_remedy(run: RunFacts, journey: Journey, step: Step) -> Sentence | 
     kind = KIND_OF[type(constitutions.contents[journey.sent.right])]
     sender = constitutions.of[journey.sender]
     receiver = constitutions.of[step.ledger]
-    test = tests_of(run.scenario, journey.sender, step.ledger)[kind]
+    test = find_following_tests(run.scenario, journey.sender, step.ledger)[kind]
     try:
-        fit = fit_text(fit_of(sender, receiver, kind, test).share)
-        quotas = smallest_change(sender, receiver, kind, test)
+        fit = format_fit(compute_fit(sender, receiver, kind, test).share)
+        quotas = find_remedies(sender, receiver, kind, test)
     except GameTooLarge:
         return None
     if quotas is None:
         return None
 
     if quotas.raised:
-        remedy = answer_clause("follows-remedy", fit=fit, quota=share_text(quotas.raised), ledger=journey.sender)
+        remedy = answer_clause(
+            "follows-remedy", fit=fit, quota=format_exact_share(quotas.raised), ledger=journey.sender
+        )
     elif quotas.lowered:
-        remedy = answer_clause("follows-remedy", fit=fit, quota=share_text(quotas.lowered), ledger=step.ledger)
+        remedy = answer_clause("follows-remedy", fit=fit, quota=format_exact_share(quotas.lowered), ledger=step.ledger)
     else:
         remedy = answer_clause("follows-no-remedy", fit=fit)
 
@@ -124,7 +126,7 @@ def _describe_remedy(run: RunFacts, journey: Journey, step: Step) -> Sentence | 
     return join_clauses((remedy, answer_clause("follows-later", count=followed_later) if followed_later else None))
 
 
-def of_registry(run: RunFacts, *, holders_first: bool = False) -> Statement | None:
+def describe_registry(run: RunFacts, *, holders_first: bool = False) -> Statement | None:
     """Describe the slowest key revocation, and how holders' names were resolved. None if the registry did neither."""
     identities = Identities(run.scenario, run.trace.compact)
     # A revocation that is still incomplete counts as the slowest.
@@ -164,7 +166,7 @@ def _describe_revocation(run: RunFacts, revocation: Revocation) -> Sentence:
             took=round_duration(revocation.took_us, up=True),
         )
 
-    standing_entries = sum(not is_undone(run, step) for step in _find_steps_by_thief(run, revocation))
+    standing_entries = sum(not is_assignment_undone(run, step) for step in _find_steps_by_thief(run, revocation))
     return answer_clause("revoked-but", clause=clause, count=standing_entries) if standing_entries else clause
 
 
@@ -172,7 +174,7 @@ def _find_steps_by_thief(run: RunFacts, revocation: Revocation) -> Iterator[Step
     """Yield the thief's steps that took effect after the revocation, but before it reached their ledger."""
     for step in run.scenario.steps:
         uses_revoked_key = step.by_thief and getattr(step.act, "at_office", None) == revocation.office
-        if not uses_revoked_key or run.outcome(step.id) not in TAKES_EFFECT:
+        if not uses_revoked_key or run.outcome(step.id) not in EFFECTIVE_OUTCOMES:
             continue
         decided_us = run.results[step.id].decided_us or 0
         valid_until_us = revocation.for_entries.get(step.ledger) or run.end_us
@@ -186,7 +188,7 @@ def _find_corrections(run: RunFacts) -> Iterator[HolderNamed]:
             yield event.seen
 
 
-def registry_lines(run: RunFacts) -> Iterator[tuple[str, tuple[Sentence, Tone]]]:
+def describe_registry_steps(run: RunFacts) -> Iterator[tuple[str, tuple[Sentence, Tone]]]:
     """Yield, by step id, the lines that replace the usual ones.
 
     An enrolment or correction shows the holder's identifier, and a recognised decision shows `followed`.

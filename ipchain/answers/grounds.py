@@ -8,18 +8,18 @@ from ipchain.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_profile import Term
-from ipchain.rights.reasons import CLAUSE_OF
-from ipchain.scenario.reading.figures import term_text
+from ipchain.rights.reasons import CLAUSE_BY_REASON
+from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Extend, Step
-from ipchain.sentences.citation import cited
+from ipchain.sentences.citation import cite_fact
 from ipchain.sentences.clauses import (
     answer_clause,
+    describe_reason_code,
     format_date,
     join_clauses,
     join_with_and,
     make_literal_clause,
     question_clause,
-    reason,
 )
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -28,7 +28,7 @@ _CLAUSES_WITH_TIME_LIMIT: Final = (clauses.RENEWAL, clauses.DUTIES, clauses.INTE
 """The clauses under which an act that is refused for the right's state has in fact missed a time limit."""
 
 
-def grounds_of(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]:
+def find_grounds_by_office(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]:
     """Find, by office, the grounds of the step's own entry and of the responses of the offices that it addressed."""
     if not run.law.is_known:
         return {}
@@ -63,14 +63,14 @@ def grounds_of(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]:
     return grounds_by_office
 
 
-def grounds_at(run: RunFacts, step: Step, office: OfficeId, code: str) -> Grounds | None:
+def find_refusal_grounds(run: RunFacts, step: Step, office: OfficeId, code: str) -> Grounds | None:
     """Find the grounds of this office's refusal. If the run lacks them, use the clause of the reason `code`, if any."""
-    if grounds := grounds_of(run, step).get(office):
+    if grounds := find_grounds_by_office(run, step).get(office):
         return grounds
-    return Grounds(CLAUSE_OF[code]) if code in CLAUSE_OF else None
+    return Grounds(CLAUSE_BY_REASON[code]) if code in CLAUSE_BY_REASON else None
 
 
-def is_period(grounds: Grounds, code: str) -> bool:
+def is_time_limit(grounds: Grounds, code: str) -> bool:
     """Return whether `grounds.last_day` is the time limit for an act, rather than the last day of the right."""
     if grounds.clause in (clauses.TERM, clauses.DEPENDENCY, clauses.SURRENDER):
         return False
@@ -79,20 +79,20 @@ def is_period(grounds: Grounds, code: str) -> bool:
     return True
 
 
-def why(code: str, verb: str, grounds: Grounds | None) -> Sentence:
+def explain_refusal(code: str, verb: str, grounds: Grounds | None) -> Sentence:
     """Word the reason for a refusal. For the generic code "life-cycle", the grounds give a more specific one."""
     if code != "life-cycle" or grounds is None or grounds.clause == clauses.LIFE_CYCLE:
-        return reason(code, verb)
-    return answer_clause("came-too-late" if is_period(grounds, code) else "right-has-ended")
+        return describe_reason_code(code, verb)
+    return answer_clause("came-too-late" if is_time_limit(grounds, code) else "right-has-ended")
 
 
-def rule_of(grounds: Grounds, code: str) -> Sentence:
+def describe_rule(grounds: Grounds, code: str) -> Sentence:
     """State the rule with its sources and the decisive dates."""
-    rule = answer_clause("rule", words=_CLAUSE_TEXTS(grounds.clause.name), sources=sources_of(grounds))
-    return _add_dates(rule, grounds, is_time_limit_of_act=is_period(grounds, code))
+    rule = answer_clause("rule", words=_CLAUSE_TEXTS(grounds.clause.name), sources=cite_sources(grounds))
+    return _add_dates(rule, grounds, is_time_limit_of_act=is_time_limit(grounds, code))
 
 
-def ground_of(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True) -> Sentence:
+def describe_grounds(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True) -> Sentence:
     """State the rule with the office's own periods, their sources and the decisive dates.
 
     `is_of_act` says that the last day is the time limit for an act, rather than the last day of the right.
@@ -101,7 +101,7 @@ def ground_of(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True) -> Sen
     for fact_path, fact in grounds.facts:
         key = f"fact-{fact_path.rpartition('.')[2]}"
         if fact is not None and isinstance(fact.value, Term) and key in question_clause:
-            periods.append(question_clause(key, term=term_text(fact.value)))
+            periods.append(question_clause(key, term=format_legal_term(fact.value)))
 
     rule = _CLAUSE_TEXTS(grounds.clause.name)
     if periods:
@@ -109,7 +109,7 @@ def ground_of(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True) -> Sen
     if grounds.office and grounds.facts:
         office = run.names.marked(grounds.office, unverified=grounds.is_unverified)
         rule = question_clause("rule-at", office=office, rule=rule)
-    rule = answer_clause("by-sources", clause=rule, sources=sources_of(grounds))
+    rule = answer_clause("by-sources", clause=rule, sources=cite_sources(grounds))
     return _add_dates(rule, grounds, is_time_limit_of_act=is_of_act)
 
 
@@ -123,7 +123,7 @@ def _add_dates(rule: Sentence, grounds: Grounds, *, is_time_limit_of_act: bool) 
     return join_clauses((rule, *dates))
 
 
-def sources_of(grounds: Grounds) -> Sentence:
+def cite_sources(grounds: Grounds) -> Sentence:
     """Cite the article of the treaty and the sources of the office's legal facts, each source once."""
     citations = [make_literal_clause(grounds.article)] if grounds.article else []
 
@@ -131,7 +131,7 @@ def sources_of(grounds: Grounds) -> Sentence:
     for source, last_fact in fact_by_source.items():
         articles = [fact.article for fact in grounds.stated if (fact.source, fact.borrowed_from) == source]
         combined_fact = replace(last_fact, article=", ".join(_keep_most_specific(articles)))
-        citations.append(answer_clause("source", text=cited(combined_fact)))
+        citations.append(answer_clause("source", text=cite_fact(combined_fact)))
 
     if grounds.missing:
         citations.append(answer_clause("file-is-silent", office=grounds.office))

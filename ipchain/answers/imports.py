@@ -4,15 +4,15 @@ from collections.abc import Iterator
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.imports import Imports, OfficeImport
-from ipchain.sentences.clauses import answer_clause, join_clauses, reason, round_duration
+from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 
 
-def import_clauses(run: RunFacts) -> Iterator[Sentence]:
+def describe_imports(run: RunFacts) -> Iterator[Sentence]:
     """Yield one clause for each office that has existing rights to import."""
     if not run.scenario.holdings:
         return
-    imports = run.folded(Imports())
+    imports = run.apply_fold(Imports())
     for holdings in run.scenario.holdings:
         progress = imports.by_office.get(holdings.office)
         if progress is None:
@@ -36,7 +36,7 @@ def _describe_progress(run: RunFacts, progress: OfficeImport) -> Sentence:
     if progress.unreadable:
         clauses.append(answer_clause("import-unreadable", count=Count(progress.unreadable)))
     if progress.refused:
-        reasons = join_clauses(map(reason, progress.reasons))
+        reasons = join_clauses(map(describe_reason_code, progress.reasons))
         clauses.append(answer_clause("import-refused", count=Count(progress.refused), reason=reasons))
     if waiting_records := sum(progress.waiting.values()):
         clauses.append(answer_clause("import-waiting", count=Count(waiting_records)))

@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.owners import owners_of
+from ipchain.answers.owners import describe_owners
 from ipchain.answers.unverified import effect_is_unverified, fact_is_unverified, owner_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
@@ -21,7 +21,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.right import Right
 from ipchain.scenario.sections.steps import Assign
 from ipchain.sentences.clauses import (
-    MOST_LISTED,
+    MAX_LISTED,
     answer_clause,
     format_date,
     join_with_and,
@@ -37,7 +37,7 @@ _Owners = tuple[tuple[str, int, int], ...]
 """Each owner with the numerator and denominator of its share."""
 
 
-def item_clauses(run: RunFacts, right_id: str) -> list[Sentence]:
+def describe_items(run: RunFacts, right_id: str) -> list[Sentence]:
     """Describe each item of a right in one clause, the most important first."""
     items = run.items.get(right_id)
     if not items:
@@ -53,7 +53,7 @@ def item_clauses(run: RunFacts, right_id: str) -> list[Sentence]:
     ]
 
 
-def challenges(run: RunFacts, right_id: str, ground: str = "") -> Iterator[Sentence]:
+def describe_challenges(run: RunFacts, right_id: str, ground: str = "") -> Iterator[Sentence]:
     """Describe the challenges to a right on this ground. Without a ground, describe all but those to its title."""
     items = run.items.get(right_id)
     if not items:
@@ -65,7 +65,7 @@ def challenges(run: RunFacts, right_id: str, ground: str = "") -> Iterator[Sente
     yield from _describe_challenge_results(run, replace(items, challenges=rows))
 
 
-def uses(run: RunFacts, right_id: str) -> Iterator[Sentence]:
+def describe_proof_of_use(run: RunFacts, right_id: str) -> Iterator[Sentence]:
     """Describe the recorded use of a right, if it was challenged for non-use."""
     right = run.law.rights[right_id]
     items = run.items.get(right_id)
@@ -73,7 +73,7 @@ def uses(run: RunFacts, right_id: str) -> Iterator[Sentence]:
         yield from _describe_uses(run, items)
 
 
-def item_remarks(run: RunFacts) -> Iterator[Sentence]:
+def remark_on_items(run: RunFacts) -> Iterator[Sentence]:
     """Point out, for every right, an owner in law who is not on record, what the right lost, and gaps in the law."""
     rights_by_mark: dict[str, list[Right]] = {}
     for right in run.law.rights.values():
@@ -95,7 +95,7 @@ def _describe_missing_facts(run: RunFacts, items: ItemsShown) -> Iterator[Senten
         if run.files[office].legal.is_known:
             steps_by_fact.setdefault((office, fact_path), []).append(step_id)
 
-    for (office, fact_path), step_ids in list(steps_by_fact.items())[:MOST_LISTED]:
+    for (office, fact_path), step_ids in list(steps_by_fact.items())[:MAX_LISTED]:
         point = _name_point_of_law(fact_path)
         acts = dict.fromkeys(_name_act(run, step_id) for step_id in step_ids)
         yield answer_clause("fact-missing", office=run.names.office(office), point=point, acts=join_with_and(acts))
@@ -130,11 +130,11 @@ def _describe_owners_in_law(run: RunFacts, items: ItemsShown) -> Iterator[Senten
         ]
         facts = {
             "right": run.names.right(items.right),
-            "record": owners_of(run, owners_of_record),
+            "record": describe_owners(run, owners_of_record),
             "offices": join_with_and(office_names),
         }
         if owners:
-            yield legal_clause("in-law", owners=owners_of(run, owners), **facts)
+            yield legal_clause("in-law", owners=describe_owners(run, owners), **facts)
         else:
             yield legal_clause("in-law-unknown", **facts)
 
@@ -147,7 +147,9 @@ def _group_offices_by_owners_in_law(run: RunFacts, right: Right, items: ItemsSho
     owners_of_record = sorted(right.title.owners())
     live_offices = {part.office for part in right.live_parts(run.day)}
     contested_offices = {office for office, *_ in items.rival_deals}
-    has_flawed_assignment = any(step.verb == "assign" and step.id in run.flaws for step in run.steps_on(items.right))
+    has_flawed_assignment = any(
+        step.verb == "assign" and step.id in run.flaws for step in run.list_steps_on(items.right)
+    )
 
     offices_by_owners: dict[_Owners, list[OfficeId]] = {}
     for office, owners in items.owners_in_law:
@@ -233,7 +235,7 @@ def _is_kept_by_assignor(mark: Right, assigned_right: Right, assignment: Assign,
 
 
 def _find_recorded_assignments(run: RunFacts, items: ItemsShown) -> Iterator[Assign]:
-    for step in run.steps_on(items.right):
+    for step in run.list_steps_on(items.right):
         if run.ruling(step.id) == "final" and isinstance(step.act, Assign):
             yield step.act
 

@@ -16,7 +16,7 @@ GROUNDS_SHOWN: Final = 2
 Texts = tuple[LocalizedText, ...]
 
 
-class Explained(Struct, frozen=True):
+class QuestionLayout(Struct, frozen=True):
     """One question, ready for display.
 
     `answer` ends with the run's caveat, if it has one and this is the last question. `because` has the first grounds
@@ -49,12 +49,12 @@ class Layout(Struct, frozen=True):
     """
 
     opening: Texts
-    questions: tuple[Explained, ...]
+    questions: tuple[QuestionLayout, ...]
     law: LocalizedText | None
     remarks: Texts
 
 
-def layout_of(answer: Answer) -> Layout:
+def lay_out_answer(answer: Answer) -> Layout:
     """Arrange an answer for display."""
     if not answer.questions:
         return Layout(answer.sentences, (), answer.law, answer.remarks)
@@ -65,7 +65,9 @@ def layout_of(answer: Answer) -> Layout:
     opening = answer.sentences[:questions_start]
     caveat = answer.sentences[questions_end:]
     last_question = answer.questions[-1]
-    questions = tuple(explained(question, caveat if question is last_question else ()) for question in answer.questions)
+    questions = tuple(
+        lay_out_question(question, caveat if question is last_question else ()) for question in answer.questions
+    )
 
     # Compare the endings, because a remark may begin with a date that the same ground lacks.
     visible_grounds = tuple(ground.en.lower() for question in questions for ground in question.because)
@@ -77,14 +79,14 @@ def _format_label(key: str) -> LocalizedText:
     return in_every_language(lambda language: question_clause(key).text(language).capitalize())
 
 
-def explained(answered: Asked, caveat: Texts = ()) -> Explained:
+def lay_out_question(answered: Asked, caveat: Texts = ()) -> QuestionLayout:
     """Arrange one answered question for display."""
     visible_grounds = answered.because[:GROUNDS_SHOWN]
     if answered.steps:
         steps = join_with_and(map(make_literal_clause, answered.steps))
         visible_grounds = (*visible_grounds, as_sentence(question_clause("rests-on", steps=steps)))
 
-    return Explained(
+    return QuestionLayout(
         question=answered.question,
         answer=(answered.answer, *caveat),
         because=visible_grounds,

@@ -5,27 +5,27 @@ from collections.abc import Iterator, Mapping
 from fractions import Fraction
 from functools import partial
 
-from ipchain.answers.effects import is_undone
-from ipchain.answers.faults import went_on
+from ipchain.answers.effects import is_assignment_undone
+from ipchain.answers.faults import describe_progress_since
 from ipchain.answers.model import Statement
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.amendment import amended, refounded
-from ipchain.governance.constitution import electorate_of
+from ipchain.governance.amendment import amend_constitution, refound_constitution
+from ipchain.governance.constitution import build_electorate
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.purposes import KeyRole
-from ipchain.metrics.motions import records_of
+from ipchain.metrics.motions import build_voting_records
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.scenario.completing.captions import purpose_of
+from ipchain.scenario.completing.captions import describe_motion as purpose_of
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.steps import Propose, RotateKey, Step
-from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, reason, round_duration
+from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_clauses, join_with_and, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, MotionOpened, Refounded
 
 
-def of_load(run: RunFacts) -> Statement | None:
+def describe_motion_load(run: RunFacts) -> Statement | None:
     """Give the outcomes of the generated motions, their median duration, and the office that was outvoted most.
 
     Return None if the scenario generates no motions.
@@ -49,7 +49,7 @@ def of_load(run: RunFacts) -> Statement | None:
         median_us = durations[(len(durations) - 1) // 2]
         details = [answer_clause("motions-median", time=round_duration(median_us))]
 
-    records = records_of(motions)
+    records = build_voting_records(motions)
     loss_rates = {office: Fraction(record.lost, record.sided) for office, record in records.items() if record.lost}
     if loss_rates:
         office = max(loss_rates, key=loss_rates.__getitem__)
@@ -60,7 +60,7 @@ def of_load(run: RunFacts) -> Statement | None:
     return Statement("motion", summary, join_clauses(details), "BallotTaken and MotionDecided of the motions")
 
 
-def of_membership(run: RunFacts, motion: str = "") -> Statement | None:
+def describe_membership_changes(run: RunFacts, motion: str = "") -> Statement | None:
     """Say who joined and who left. Return None unless there were several changes, including `motion` if it is given."""
     changes = [
         (enacted_us, decision)
@@ -86,10 +86,12 @@ def of_membership(run: RunFacts, motion: str = "") -> Statement | None:
     last_change_us, last_decision = changes[-1]
     summary = answer_clause("members", changes=join_with_and(clauses))
     source = f"DecisionEnacted of {', '.join(motion_ids)}"
-    return Statement("motion", summary, went_on(run, last_change_us), source, last_decision.motion, last_change_us)
+    return Statement(
+        "motion", summary, describe_progress_since(run, last_change_us), source, last_decision.motion, last_change_us
+    )
 
 
-def fewer_liars(run: RunFacts) -> Iterator[Sentence]:
+def describe_reduced_tolerance(run: RunFacts) -> Iterator[Sentence]:
     """Warn if the remaining members tolerate fewer Byzantine offices than the initial members did."""
     consensus = run.scenario.consensus
     model = MODELS[consensus.model]
@@ -116,7 +118,7 @@ def fewer_liars(run: RunFacts) -> Iterator[Sentence]:
         )
 
 
-def of_motion(run: RunFacts, step: Step) -> Statement | None:
+def describe_motion(run: RunFacts, step: Step) -> Statement | None:
     """Give the result of a motion, with the votes that it got and needed. None if the step opened no motion."""
     act = step.act
     motion = run.motions.get(step.id)
@@ -125,7 +127,7 @@ def of_motion(run: RunFacts, step: Step) -> Statement | None:
 
     ballots = motion.choices
     outcome = motion.decided.outcome if motion.decided else "open"
-    electorate = electorate_for(run, act, motion.opened)
+    electorate = find_electorate(run, act, motion.opened)
     summary = answer_clause(
         f"motion-{outcome}",
         purpose=run.names.written(partial(purpose_of, act.content)),
@@ -144,13 +146,13 @@ def of_motion(run: RunFacts, step: Step) -> Statement | None:
     if vetoes and outcome == "rejected":
         detail = answer_clause("motion-veto", offices=run.names.offices(vetoes))
     elif motion.enacted and motion.enacted.obstacle:
-        detail = answer_clause("motion-obstacle", reason=reason(motion.enacted.obstacle))
+        detail = answer_clause("motion-obstacle", reason=describe_reason_code(motion.enacted.obstacle))
     elif motion.enacted and 0 < motion.named_block < motion.enacted.height:
         detail = answer_clause("motion-block-passed", block=motion.named_block, height=motion.enacted.height)
-    elif motion.enacted and run.ledger_of(step).lies_ahead(motion.named_block):
+    elif motion.enacted and run.find_ledger(step).is_future_height(motion.named_block):
         detail = answer_clause("motion-block-ahead", block=motion.named_block)
     elif other_outcomes:
-        membership = of_membership(run) if outcome == "rejected" else None
+        membership = describe_membership_changes(run) if outcome == "rejected" else None
         if membership:
             detail = membership.first
         else:
@@ -170,7 +172,7 @@ def _list_enacted_decisions(run: RunFacts) -> list[tuple[int, DecisionEnacted]]:
     return sorted(decisions, key=lambda timed_decision: timed_decision[1].height)
 
 
-def electorate_for(run: RunFacts, act: Propose, opened: MotionOpened) -> Electorate:
+def find_electorate(run: RunFacts, act: Propose, opened: MotionOpened) -> Electorate:
     """Find who votes on a motion and by which rule, under the constitution in force when it was opened."""
     changes: dict[str, tuple[Height, DecisionEnacted | Refounded]] = {
         decision.motion: (decision.height, decision) for _, decision in _list_enacted_decisions(run)
@@ -187,10 +189,10 @@ def electorate_for(run: RunFacts, act: Propose, opened: MotionOpened) -> Elector
             break
         proposal = run.steps[step_id].act if step_id in run.steps else None
         if isinstance(change, Refounded):
-            constitution = refounded(constitution, change.members)
+            constitution = refound_constitution(constitution, change.members)
         elif isinstance(proposal, Propose):
-            constitution = amended(constitution, proposal.content)
-    return electorate_of(constitution, KIND_OF[type(act.content)], opened.opened_at)
+            constitution = amend_constitution(constitution, proposal.content)
+    return build_electorate(constitution, KIND_OF[type(act.content)], opened.opened_at)
 
 
 def _describe_tally(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> Iterator[Sentence]:
@@ -214,7 +216,7 @@ def _describe_tally(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> 
         yield tally if has_one_chamber else answer_clause("votes-in", votes=tally, chamber=chamber.name)
 
 
-def of_theft(run: RunFacts) -> Statement | None:
+def describe_key_theft(run: RunFacts) -> Statement | None:
     """Say what a thief recorded with an office's key, and when the key was revoked. None if no thief tried anything.
 
     Of several stolen keys, the first that was used with success is described, or else the first that was tried.
@@ -239,7 +241,7 @@ def of_theft(run: RunFacts) -> Statement | None:
     else:
         summary = answer_clause("thief-failed", office=run.names.office(office), lasted=key_end)
 
-    undone_count = sum(is_undone(run, step) for step in recorded_steps)
+    undone_count = sum(is_assignment_undone(run, step) for step in recorded_steps)
     standing_count = len(recorded_steps) - undone_count
     refused_count = len(attempts) - len(recorded_steps)
     details = []
@@ -263,7 +265,7 @@ def _describe_key_end(run: RunFacts, office: str, stolen_us: Micros) -> Sentence
     return answer_clause("key-never-ended")
 
 
-def of_new_key(run: RunFacts, step: Step) -> Statement | None:
+def describe_key_rotation(run: RunFacts, step: Step) -> Statement | None:
     """Describe a planned key rotation. Return None if the step is none, or if it did not take effect."""
     request = run.requests.get(step.id)
     if not isinstance(step.act, RotateKey) or request is None or request.entry is None:
@@ -280,5 +282,5 @@ def of_new_key(run: RunFacts, step: Step) -> Statement | None:
                 "new-key", office=run.names.office(office), which=role, entered=entry_height, counts=event.height + 1
             )
             source = f"StepDecided {step.id}; KeyChanged of {office}"
-            return Statement("key", summary, went_on(run, at_us), source, step.id, at_us)
+            return Statement("key", summary, describe_progress_since(run, at_us), source, step.id, at_us)
     return None

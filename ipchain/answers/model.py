@@ -8,7 +8,7 @@ from typing import Annotated, Any, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.sentences.catalogue import ENGLISH, Language, template
+from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -111,7 +111,7 @@ class Asked(Struct, frozen=True, kw_only=True):
 
     def text(self, language: Language = ENGLISH) -> str:
         """Format the question and its answer as one text."""
-        return as_text((self.question, self.answer), language)
+        return join_sentences((self.question, self.answer), language)
 
 
 class Draft(Struct, frozen=True, kw_only=True):
@@ -165,7 +165,7 @@ class Answer(Struct, frozen=True, kw_only=True):
 
     def text(self, language: Language = ENGLISH) -> str:
         """Format the sentences as one text."""
-        return as_text(self.sentences, language)
+        return join_sentences(self.sentences, language)
 
     def tab(self, language: Language = ENGLISH) -> str:
         """Format the title of a browser tab. A cross in front marks a register that split, broke or stalled."""
@@ -173,7 +173,7 @@ class Answer(Struct, frozen=True, kw_only=True):
         return text if self.register == "whole" else f"\N{MULTIPLICATION X} {text}"
 
 
-def as_text(sentences: tuple[LocalizedText, ...], language: Language) -> str:
+def join_sentences(sentences: tuple[LocalizedText, ...], language: Language) -> str:
     """Join sentences with the separator that the language puts between them."""
-    separator = template(language, "language", "space")
+    separator = get_template(language, "language", "space")
     return separator.join(sentence.in_language(language) for sentence in sentences)

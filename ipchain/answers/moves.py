@@ -5,18 +5,18 @@ A `Journey` follows one packet from the sending ledger to the receiving one, and
 
 from collections.abc import Iterator
 
-from ipchain.answers.failures import breaks
-from ipchain.answers.following import of_decision
+from ipchain.answers.failures import find_violated_guarantees
+from ipchain.answers.following import describe_followed_decision
 from ipchain.answers.model import Statement
-from ipchain.answers.standstill import remarks_on_standstills
+from ipchain.answers.standstill import describe_link_stalls
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.packets import Journey
 from ipchain.names import Micros, OfficeId
-from ipchain.rights.acts import kind_of
-from ipchain.scenario.parts import offices_abroad
+from ipchain.rights.acts import get_act_kind
+from ipchain.scenario.parts import list_offices_abroad
 from ipchain.scenario.sections.steps import Move, Recognise, Step
-from ipchain.sentences.clauses import answer_clause, join_with_and, reason, round_duration
+from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_with_and, round_duration
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.trace import OnLedger, PacketSettled, PacketTaken, ProofCarried, ProofRefused
 
@@ -24,11 +24,11 @@ _DUPLICATE_TITLE_KEYS = frozenset({"one-title.lock", "one-title.released", "one-
 _FORGERIES_WITHOUT_VALID_KEYS = frozenset({"too-few-keys", "former-keys", "non-members"})
 
 
-def of_crossing(run: RunFacts, step: Step) -> Statement:
+def describe_cross_ledger_step(run: RunFacts, step: Step) -> Statement:
     """Describe the outcome of a step that goes to another ledger."""
     journeys = [journey for journey in run.journeys if journey.step == step.id]
     if isinstance(step.act, Recognise) and step.act.decision_of:
-        return of_decision(run, step)
+        return describe_followed_decision(run, step)
     if isinstance(step.act, Move) and journeys:
         return _describe_move(run, step, journeys[0])
 
@@ -41,7 +41,7 @@ def _describe_delivery(run: RunFacts, step: Step, journeys: list[Journey]) -> Se
     """Describe whether the act was sent to the other ledgers, and whether they entered it."""
     original_step = run.steps[step.act.entry_of] if isinstance(step.act, Recognise) else step
     facts = {"act": run.names.act(original_step), "ledger": original_step.ledger}
-    destinations = offices_abroad(step, run.scenario)
+    destinations = list_offices_abroad(step, run.scenario)
     result = run.results[step.id]
     if result.due_us is None:
         return answer_clause("link-never-due", offices=run.names.offices(destinations), **facts)
@@ -56,11 +56,11 @@ def _describe_delivery(run: RunFacts, step: Step, journeys: list[Journey]) -> Se
         if code == "too-late":
             return answer_clause("link-late", office=run.names.office(office), **facts)
         office_name = run.names.marked(office, unverified=refusal_is_unverified(run, original_step, office, code))
-        return answer_clause("link-refused", office=office_name, reason=reason(code), **facts)
+        return answer_clause("link-refused", office=office_name, reason=describe_reason_code(code), **facts)
 
     if not journeys:
         failed_result = run.results[original_step.id] if run.outcome(original_step.id) == "refused" else result
-        return answer_clause("link-not-sent", reason=reason(failed_result.reason), **facts)
+        return answer_clause("link-not-sent", reason=describe_reason_code(failed_result.reason), **facts)
 
     offices = run.names.offices(journey.sent.to_office for journey in journeys)
     latency_us = round_duration(result.decided_us - result.due_us)
@@ -84,7 +84,7 @@ def _describe_move(run: RunFacts, step: Step, journey: Journey) -> Statement:
         summary = answer_clause("move-on-its-way", **facts)
         detail = answer_clause("move-waits")
     elif journey.has_effect:
-        summary = answer_clause("move-arrived", receiver=link.peer_of(journey.sender), **facts)
+        summary = answer_clause("move-arrived", receiver=link.get_peer(journey.sender), **facts)
         round_trip_us = round_duration((journey.settled_at or run.end_us) - journey.sent_at)
         key = "move-unheard" if journey.settled_at is None else "move-heard"
         detail = answer_clause(key, sender=journey.sender, took=round_trip_us)
@@ -94,11 +94,11 @@ def _describe_move(run: RunFacts, step: Step, journey: Journey) -> Statement:
         summary = answer_clause("move-lapsed" if link.proof == "hash-lock" else "move-late", **facts)
     else:
         facts["office"] = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, refusal_code))
-        summary = answer_clause("move-refused", reason=reason(refusal_code), **facts)
+        summary = answer_clause("move-refused", reason=describe_reason_code(refusal_code), **facts)
     return Statement("crossing", summary, detail, f"OnLedger of {step.id}", step.id, journey.arrived_at)
 
 
-def lies_entered(run: RunFacts) -> Iterator[tuple[Micros, str, PacketTaken | PacketSettled]]:
+def find_accepted_forgeries(run: RunFacts) -> Iterator[tuple[Micros, str, PacketTaken | PacketSettled]]:
     """Yield the time, ledger and event of each forged proof that a ledger accepted.
 
     A "second story" is a false list of what left a ledger, signed with real keys: Byzantine or stolen ones.
@@ -113,7 +113,7 @@ def lies_entered(run: RunFacts) -> Iterator[tuple[Micros, str, PacketTaken | Pac
             yield time_us, event.ledger, event.seen
 
 
-def dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
+def describe_dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
     """Describe the dealings that other ledgers entered while a title was in transit."""
     for journey in run.journeys:
         if journey.sent.kind != "title":
@@ -126,23 +126,23 @@ def dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
 
 
 def _is_dealing_in_transit(run: RunFacts, step: Step, journey: Journey) -> bool:
-    if step.right != journey.sent.right or not kind_of(step.verb).is_dealing or run.outcome(step.id) != "final":
+    if step.right != journey.sent.right or not get_act_kind(step.verb).is_dealing or run.outcome(step.id) != "final":
         return False
     decided_us = run.results[step.id].decided_us or 0
     arrival_us = journey.arrived_at or run.end_us + 1
     return journey.sent_at < decided_us < arrival_us
 
 
-def titles_in_transit(run: RunFacts) -> Iterator[Sentence]:
+def describe_titles_in_transit(run: RunFacts) -> Iterator[Sentence]:
     """Describe the titles that are still in transit at the end of the run."""
     for journey in run.journeys:
         if journey.sent.kind == "title" and journey.arrived_at is None and journey.step in run.steps:
             yield _describe_move(run, run.steps[journey.step], journey).first
 
 
-def of_two_titles(run: RunFacts, failure: Statement) -> Statement:
+def describe_duplicate_title(run: RunFacts, failure: Statement) -> Statement:
     """Describe a second title that arose from a hash lock, a release or a forged proof. Otherwise return `failure`."""
-    for guarantee, verdict in breaks(run):
+    for guarantee, verdict in find_violated_guarantees(run):
         finding = verdict.observed
         if guarantee != "one-title" or not isinstance(finding, Sentence) or finding.key not in _DUPLICATE_TITLE_KEYS:
             continue
@@ -165,13 +165,13 @@ def of_two_titles(run: RunFacts, failure: Statement) -> Statement:
 
 def _find_forgery_accepted_at(run: RunFacts, time_us: Micros | None) -> tuple[str, tuple[OfficeId, ...]] | None:
     """Find the ledger that accepted a forged proof at this time, and the proof's signers."""
-    for accepted_us, ledger, packet in lies_entered(run):
+    for accepted_us, ledger, packet in find_accepted_forgeries(run):
         if accepted_us == time_us:
             return ledger, packet.signers
     return None
 
 
-def remarks_on_links(run: RunFacts) -> Iterator[Sentence]:
+def list_link_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Yield warnings about the links that matter even if no guarantee broke."""
     links = {link.id: link for link in run.scenario.links}
     releases = [
@@ -179,7 +179,7 @@ def remarks_on_links(run: RunFacts) -> Iterator[Sentence]:
     ]
     if releases:
         first_release = releases[0]
-        receiver = links[first_release.sent.link].peer_of(first_release.sender)
+        receiver = links[first_release.sent.link].get_peer(first_release.sender)
         right_name = run.names.right(first_release.sent.right)
         yield answer_clause("move-danger", right=right_name, receiver=receiver, count=len(releases))
 
@@ -187,7 +187,7 @@ def remarks_on_links(run: RunFacts) -> Iterator[Sentence]:
         offices = run.names.offices(journey.sent.to_office for journey in legal_gaps)
         yield answer_clause("link-gap", count=len(legal_gaps), offices=offices)
 
-    yield from remarks_on_standstills(run)
+    yield from describe_link_stalls(run)
     if refused_count := _count_refused_forgeries(run):
         yield answer_clause("false-lists-refused", count=refused_count)
 

@@ -14,25 +14,25 @@ from itertools import chain
 from typing import Any
 
 from ipchain.answers import deadlines, duties, effects, items, moves, rights, states, window
-from ipchain.answers.grounds import ground_of, grounds_of
+from ipchain.answers.grounds import describe_grounds, find_grounds_by_office
 from ipchain.answers.model import Reply
-from ipchain.answers.owners import owners_of, shares_of
+from ipchain.answers.owners import describe_owners, format_shares
 from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights import periods
 from ipchain.rights.calendar import day_before
 from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.licences import with_ends
+from ipchain.rights.licences import clip_sublicences
 from ipchain.rights.lifecycle import Phase, State
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Assign, Recognise, Step
-from ipchain.sentences.amounts import in_currency
+from ipchain.sentences.amounts import format_currency_amount
 from ipchain.sentences.clauses import (
     answer_clause,
     format_date,
@@ -53,7 +53,7 @@ _OfficeAnswer = tuple[Sentence, bool]
 # ---- who owns the right ----------------------------------------------------------------------------
 
 
-def owner(run: RunFacts, question: Question) -> Reply:
+def answer_owner(run: RunFacts, question: Question) -> Reply:
     """Answer who owns the right, on the record and in law.
 
     The value maps the right and each of its divisions to `record`, `in_law` (by office) and `burdens`.
@@ -62,7 +62,7 @@ def owner(run: RunFacts, question: Question) -> Reply:
     if question.right not in run.law.rights:
         return _reply_without_right(run, question, question_text)
 
-    family = _family(run, question.right)
+    family = _list_with_divisions(run, question.right)
     family_at_office = [right for right in family if right.part(OfficeId(question.at_office), run.day)]
     family = family_at_office or family
 
@@ -85,19 +85,19 @@ def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right
 
     assignment_grounds: list[Sentence] = []
     for step in reversed(assignments):
-        if effects.is_told(run, step.id):
+        if effects.has_reportable_effect(run, step.id):
             office_effects = _filter_effects(run.effects[step.id], question.at_office)
-            assignment_grounds += effects.grounds_of_effect(run, office_effects, step)
+            assignment_grounds += effects.explain_effect(run, office_effects, step)
 
     grounds: list[Sentence] = []
     if run.parts:
-        grounds += [clause for right_id, clause in window.disagreements(run) if right_id in right_ids]
+        grounds += [clause for right_id, clause in window.describe_ledger_disagreements(run) if right_id in right_ids]
     for right_id in right_ids:
-        grounds += items.challenges(run, right_id, ground="title")
+        grounds += items.describe_challenges(run, right_id, ground="title")
     grounds += assignment_grounds[:1]
-    grounds += deadlines.earlier_receipts(run, question.right)
+    grounds += deadlines.describe_earlier_receipts(run, question.right)
     grounds += assignment_grounds[1:]
-    grounds += [rights.refusal(run, step) for step in assignments if run.outcome(step.id) == "refused"]
+    grounds += [rights.describe_refusal(run, step) for step in assignments if run.outcome(step.id) == "refused"]
 
     has_decided_assignment = any(run.ruling(step.id) for step in assignments)
     if not has_decided_assignment and not grounds:
@@ -105,8 +105,8 @@ def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right
     if has_decided_assignment and question.right not in run.items:
         edition = run.scenario.law.partition(" ")[0]
         grounds.append(question_clause("edition-without-owners", edition=edition))
-    if any(step.verb == "license" for step in run.steps_on(question.right)):
-        grounds.append(states.licensees_of(run, question.right))
+    if any(step.verb == "license" for step in run.list_steps_on(question.right)):
+        grounds.append(states.describe_licensees(run, question.right))
     return tuple(grounds)
 
 
@@ -120,13 +120,13 @@ def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[s
     interests = right_items.interests if right_items else ()
     burdens = [(sort, holder, office) for office, _, sort, holder, _ in interests if office in live_offices]
 
-    shares_of_record = shares_of(owners_of_record)
+    shares_of_record = format_shares(owners_of_record)
     shares_in_law = {
-        office: owners if isinstance(owners, str) else shares_of(owners) for office, owners in owners_in_law.items()
+        office: owners if isinstance(owners, str) else format_shares(owners) for office, owners in owners_in_law.items()
     }
     value = {"record": shares_of_record, "in_law": shares_in_law, "burdens": [list(burden) for burden in burdens]}
 
-    owner_names = owners_of(run, owners_of_record)
+    owner_names = describe_owners(run, owners_of_record)
     unverified_offices = {
         office
         for office, owners in owners_in_law.items()
@@ -168,7 +168,7 @@ def _find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId]
 def _is_title_contested(run: RunFacts, right: Right, owners_in_law: Owners) -> bool:
     """Return whether ledgers disagree on the owners, or an owner in law or of record took by a flawed assignment."""
     if run.parts:
-        distinct_owners = {frozenset(owners) for owners in window.owners_by_ledger(run, right.id).values()}
+        distinct_owners = {frozenset(owners) for owners in window.find_owners_by_ledger(run, right.id).values()}
         if len(distinct_owners) > 1:
             return True
     if not run.flaws:
@@ -176,7 +176,7 @@ def _is_title_contested(run: RunFacts, right: Right, owners_in_law: Owners) -> b
 
     parties = {party for party, _, _ in (*owners_in_law, *right.title.owners())}
     for step in _list_assignments(run, right):
-        still_stands = run.ruling(step.id) == "final" and not effects.is_undone(run, step)
+        still_stands = run.ruling(step.id) == "final" and not effects.is_assignment_undone(run, step)
         is_to_an_owner = isinstance(step.act, Assign) and step.act.assignee in parties
         if still_stands and is_to_an_owner and step.id in run.flaws:
             return True
@@ -188,7 +188,7 @@ def _describe_owners_in_law(
 ) -> Sentence:
     answers: dict[OfficeId, _OfficeAnswer] = {}
     for office, owners in owners_in_law.items():
-        clause = question_clause(owners) if isinstance(owners, str) else owners_of(run, owners)
+        clause = question_clause(owners) if isinstance(owners, str) else describe_owners(run, owners)
         answers[office] = (clause, office in unverified_offices)
 
     all_offices_agree = len(set(answers.values())) == 1
@@ -210,12 +210,12 @@ def _list_assignments(run: RunFacts, right: Right) -> list[Step]:
     """List the steps that assign this right, or the right from which it was divided."""
     parent_id = right.id.partition("/")[0]
     right_ids = dict.fromkeys((parent_id, right.id))
-    return [step for right_id in right_ids for step in run.steps_on(right_id) if step.verb == "assign"]
+    return [step for right_id in right_ids for step in run.list_steps_on(right_id) if step.verb == "assign"]
 
 
 def _was_assigned(run: RunFacts, right: Right) -> bool:
     """Return whether an assignment of the right was recorded, or counts in law without recordal."""
-    return any(effects.is_told(run, step.id) for step in _list_assignments(run, right))
+    return any(effects.has_reportable_effect(run, step.id) for step in _list_assignments(run, right))
 
 
 def _label_division(run: RunFacts, right: Right, family: Sequence[Right], clause: Sentence) -> Sentence:
@@ -239,7 +239,7 @@ def _get_owners(right: Right, _day: date) -> Owners:
 # ---- whether the right is in force -----------------------------------------------------------------
 
 
-def status(run: RunFacts, question: Question) -> Reply:
+def answer_status(run: RunFacts, question: Question) -> Reply:
     """Answer whether the right is in force, and until when.
 
     The value maps each office to `is` (yes, no, not-yet, if-renewed or unknown), the `day` that goes with it, and
@@ -279,17 +279,17 @@ def _explain_status(
     """Yield the grounds for a right's status, with None for each that does not apply."""
     right_id = question.right
     steps = [
-        step for step in run.steps_on(right_id) if question.at_office in {"", step.office} or step.verb == "extend"
+        step for step in run.list_steps_on(right_id) if question.at_office in {"", step.office} or step.verb == "extend"
     ]
     for step in steps:
-        yield rights.of_late_refusals(run, step)
+        yield rights.describe_late_refusals(run, step)
     for step in steps:
         if step.verb in _VERBS_AFFECTING_STATUS:
             yield from _explain_refusal(run, step, question.at_office)
 
     yield from duties.describe_defaults(run, right_id)
-    yield from items.challenges(run, right_id)
-    yield from items.uses(run, right_id)
+    yield from items.describe_challenges(run, right_id)
+    yield from items.describe_proof_of_use(run, right_id)
 
     ended_parts_first = sorted(parts, key=lambda right_and_part: right_and_part[1].is_live)
     for right, part in ended_parts_first:
@@ -329,7 +329,7 @@ def _decide_in_force(run: RunFacts, right: Right, part: RegisterPart) -> tuple[s
     if not part.is_live:
         ended_on = right.for_part(part).ended_on(part)
         answer = question_clause("ended", state=part.state.value, day=format_date(ended_on))
-        return "no", ended_on, states.at_the_latest(answer, is_known=right.end(part).day is not None)
+        return "no", ended_on, states.qualify_uncertain_end(answer, is_known=right.end(part).day is not None)
     if not run.files[part.office].legal.is_known:
         return "unknown", None, question_clause("unknown")
     if part.phase is Phase.PENDING:
@@ -354,23 +354,23 @@ def _decide_in_force(run: RunFacts, right: Right, part: RegisterPart) -> tuple[s
 def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:
     """Cite the rule behind the part's current state. Return None if the office has no known law for such rights."""
     legal_profile = run.files[part.office].legal
-    law = office_law(legal_profile)
+    law = build_office_law(legal_profile)
     if right.kind not in law.kinds or not legal_profile.is_known:
         return None
 
     if not part.is_live:
-        return ground_of(run, periods.of_end(right, part, law), is_of_act=False)
+        return describe_grounds(run, periods.cite_end_of_part(right, part, law), is_of_act=False)
     if part.phase is Phase.PENDING:
-        return ground_of(run, periods.to_oppose(right.kind, part, law), is_of_act=True)
+        return describe_grounds(run, periods.find_opposition_period(right.kind, part, law), is_of_act=True)
     if part.state is State.IN_GRACE:
-        return ground_of(run, periods.to_renew(right.kind, part, law), is_of_act=True)
-    return ground_of(run, periods.of_term(right.kind, part, law), is_of_act=False)
+        return describe_grounds(run, periods.find_renewal_period(right.kind, part, law), is_of_act=True)
+    return describe_grounds(run, periods.cite_paid_term(right.kind, part, law), is_of_act=False)
 
 
 # ---- from when the right ranks ---------------------------------------------------------------------
 
 
-def ranks_from(run: RunFacts, question: Question) -> Reply:
+def answer_ranks_from(run: RunFacts, question: Question) -> Reply:
     """Answer from which day the right ranks at one office.
 
     The value has that `day`, the fate of a priority `claim` (counts, lost, or empty without one), and whether the
@@ -406,11 +406,11 @@ def ranks_from(run: RunFacts, question: Question) -> Reply:
     else:
         key = "from-day-earlier"
 
-    rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _rivals(run, right, office)}
+    rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _find_rivals(run, right, office)}
     clauses = [question_clause(key, day=format_date(rank_day))]
     for rival_id, position in rivals.items():
         rival_owners = run.law.rights[rival_id].title.owners()
-        clauses.append(question_clause(f"rank-{position}", owners=owners_of(run, rival_owners)))
+        clauses.append(question_clause(f"rank-{position}", owners=describe_owners(run, rival_owners)))
     if not part.is_live:
         clauses.append(question_clause("has-ended"))
 
@@ -448,14 +448,14 @@ def _explain_rank(run: RunFacts, right: Right, claim: str, *, has_basis: bool) -
     if has_basis:
         for priority_claim in run.claims:
             if priority_claim.right == right.id:
-                yield rights.days_of_claim(run, priority_claim)
-    yield from deadlines.earlier_receipts(run, right.id)
+                yield rights.describe_priority_dates(run, priority_claim)
+    yield from deadlines.describe_earlier_receipts(run, right.id)
 
     if has_basis:
-        yield rights.why_lost(run, right)
-        for step in run.steps_on(right.id):
+        yield rights.explain_lost_priority(run, right)
+        for step in run.list_steps_on(right.id):
             if step.verb in {"register", "restore"}:
-                yield from (ground_of(run, grounds) for grounds in grounds_of(run, step).values())
+                yield from (describe_grounds(run, grounds) for grounds in find_grounds_by_office(run, step).values())
 
     if claim != "counts":
         yield question_clause("ranks-by-filing")
@@ -463,7 +463,7 @@ def _explain_rank(run: RunFacts, right: Right, claim: str, *, has_basis: bool) -
         yield question_clause("ranks-by-origin")
 
 
-def _rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tuple[str, date]]:
+def _find_rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tuple[str, date]]:
     """Yield the id and rank date of each live mark of other owners with the same words and a class in common."""
     if not right.words:
         return
@@ -480,7 +480,7 @@ def _rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tuple[str
 # ---- when the right is safe from opposition --------------------------------------------------------
 
 
-def settles(run: RunFacts, question: Question) -> Reply:
+def answer_settles(run: RunFacts, question: Question) -> Reply:
     """Answer when the right became safe from opposition.
 
     The value maps each office to the day since which nobody can oppose, or to open, ended or unknown.
@@ -502,14 +502,14 @@ def settles(run: RunFacts, question: Question) -> Reply:
 
     value: dict[OfficeId, str] = {}
     answers: dict[OfficeId, _OfficeAnswer] = {}
-    grounds = [rights.when_opposed(run, right.id)] if lives else []
+    grounds = [rights.describe_opposition_modes(run, right.id)] if lives else []
     for life in lives:
         value[life.office], clause = _describe_opposition_period(life)
         answers[life.office] = (clause, life.confidence == "unverified")
-        law = office_law(run.files[life.office].legal)
+        law = build_office_law(run.files[life.office].legal)
         if right.kind in law.kinds and life.mode != "none":
             _, part = first_parts[life.office]
-            grounds.append(ground_of(run, periods.to_oppose(right.kind, part, law)))
+            grounds.append(describe_grounds(run, periods.find_opposition_period(right.kind, part, law)))
 
     for office in sorted(offices_of_unknown_law):
         value[office] = "unknown"
@@ -544,7 +544,7 @@ def _list_states(right: Right, day: date) -> object:
 # ---- where an act has legal effect -----------------------------------------------------------------
 
 
-def legal_effect(run: RunFacts, question: Question) -> Reply:
+def answer_legal_effect(run: RunFacts, question: Question) -> Reply:
     """Answer where an act binds third parties or, for an extension, gives protection.
 
     The value maps each office to in-effect, no-effect, ended, contested or unknown.
@@ -555,7 +555,7 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
 
     recognitions = [
         later_step
-        for later_step in run.steps_naming(step.id)
+        for later_step in run.list_steps_naming(step.id)
         if isinstance(later_step.act, Recognise) and later_step.act.entry_of == step.id
     ]
     related_steps = (step, *recognitions)
@@ -567,7 +567,7 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
     refusals = [clause for related in related_steps for clause in _explain_refusal(run, related)]
     if run.parts:
         unfinished = [recognition for recognition in recognitions if run.outcome(recognition.id) != "final"]
-        refusals += [moves.of_crossing(run, recognition).first for recognition in unfinished]
+        refusals += [moves.describe_cross_ledger_step(run, recognition).first for recognition in unfinished]
 
     is_pledge_at_wipo = step.verb == "pledge" and step.office == INTERNATIONAL_BUREAU
     if not office_effects and is_pledge_at_wipo and run.ruling(step.id) == "final":
@@ -590,14 +590,14 @@ def legal_effect(run: RunFacts, question: Question) -> Reply:
             return Reply(question_text, "unknown", answer, (answer_clause("law-not-known"),))
         return Reply(question_text, None, answer, tuple(refusals))
 
-    value = {effect.office: effects.standing(effect) for effect in office_effects} | unknown_effects
+    value = {effect.office: effects.classify_effect(effect) for effect in office_effects} | unknown_effects
     if at_office:
         (office_effect,) = office_effects
         answer = _describe_effect_at_office(run, office_effect, value[office_effect.office])
     else:
         answer = _describe_effects_by_office(run, office_effects, value, unknown_effects)
 
-    effect_grounds = (*effects.grounds_of_effect(run, office_effects), *_describe_conflicts(office_effects), *caveats)
+    effect_grounds = (*effects.explain_effect(run, office_effects), *_describe_conflicts(office_effects), *caveats)
     refusal_decides = run.outcome(step.id) == "refused" and "in-effect" not in value.values()
     grounds = (*refusals, *effect_grounds) if refusal_decides else (*effect_grounds, *refusals)
 
@@ -680,14 +680,14 @@ def _list_recordals(run: RunFacts, step: Step, office_effects: Sequence[EffectSh
     if step.verb != "assign":
         return []
     recording_offices = {effect.office for effect in office_effects if effect.office == effect.recorded_at}
-    recordals = (candidate for candidate in run.steps_on(step.right) if candidate.verb == "record")
+    recordals = (candidate for candidate in run.list_steps_on(step.right) if candidate.verb == "record")
     return [recordal for recordal in recordals if recordal.office in recording_offices]
 
 
 # ---- what a party owes -----------------------------------------------------------------------------
 
 
-def owed(run: RunFacts, question: Question) -> Reply:
+def answer_owed(run: RunFacts, question: Question) -> Reply:
     """Answer which fees and royalties a party owes, on one right or on all.
 
     In the value, `owes` lists creditor, amount (null if unknown) and currency; `overpaid` lists amount and currency.
@@ -702,7 +702,7 @@ def owed(run: RunFacts, question: Question) -> Reply:
     if not run.law.is_known or any(right_id not in run.law.rights for right_id in requested_ids):
         return _reply_without_right(run, question, question_text)
 
-    right_ids = dict.fromkeys(right.id for right_id in requested_ids for right in _family(run, right_id))
+    right_ids = dict.fromkeys(right.id for right_id in requested_ids for right in _list_with_divisions(run, right_id))
     accounts = [
         account for right_id in right_ids for account in run.law.accounts(right_id) if question.by in account.debtors
     ]
@@ -716,7 +716,10 @@ def owed(run: RunFacts, question: Question) -> Reply:
         clauses = [join_with_and(_describe_debt(run, *debt) for debt in debts)]
     else:
         clauses = [question_clause("nothing" if accounts else "nothing-played")]
-    clauses += [question_clause("overpaid", amount=in_currency(amount, currency)) for amount, currency in overpayments]
+    clauses += [
+        question_clause("overpaid", amount=format_currency_amount(amount, currency))
+        for amount, currency in overpayments
+    ]
 
     step_ids = [account.reference for account in accounts if account.reference in run.steps]
     for right_id in right_ids:
@@ -730,12 +733,12 @@ def owed(run: RunFacts, question: Question) -> Reply:
 def _describe_debt(run: RunFacts, creditor: str, amount: int | None, currency: str) -> Sentence:
     creditor_name = run.names.office(creditor) if creditor in run.files else run.names.party(creditor)
     key = "debt" if amount else "debt-unknown"
-    return question_clause(key, amount=in_currency(amount or 0, currency), to=creditor_name)
+    return question_clause(key, amount=format_currency_amount(amount or 0, currency), to=creditor_name)
 
 
 def _get_payments_and_royalty_ends(right: Right, _day: date) -> object:
     royalty_licences = {duty.royalty.licence for duty in right.items.duties if duty.royalty}
-    royalty_ends = [licence.until for licence in with_ends(right.licences) if licence.entry in royalty_licences]
+    royalty_ends = [licence.until for licence in clip_sublicences(right.licences) if licence.entry in royalty_licences]
     return right.items.payments, royalty_ends
 
 
@@ -749,7 +752,7 @@ def _format_question(run: RunFacts, question: Question, office: str = "") -> Sen
         right_name = run.names.right(question.right)
         where: str = question_clause("at", office=run.names.office(office))
     else:
-        right_name = run.names.right_alone(question.right)
+        right_name = run.names.right_without_office(question.right)
         where = ""
     return question_clause(question.kind, right=right_name, where=where, day=format_date(run.day))
 
@@ -759,19 +762,19 @@ def _reply_without_right(run: RunFacts, question: Question, question_text: Sente
     if not run.law.is_known:
         return Reply(question_text, "unknown", question_clause("unknown"), (answer_clause("law-not-known"),))
 
-    filings = [step for step in run.steps_on(question.right) if step.verb == "register"]
+    filings = [step for step in run.list_steps_on(question.right) if step.verb == "register"]
     grounds = tuple(clause for step in filings for clause in _explain_refusal(run, step))
     return Reply(question_text, None, question_clause("no-such-right"), grounds, tuple(step.id for step in filings))
 
 
 def _explain_refusal(run: RunFacts, step: Step, at_office: str = "") -> Iterator[Sentence]:
     """Yield who refused a step, and under which rule. Yield nothing if `at_office` is given and did not refuse it."""
-    if run.outcome(step.id) in {"refused", "partly"} and at_office in {"", *rights.refusers(run, step)}:
-        yield rights.refusal(run, step)
-        yield from rights.grounds_of_refusal(run, step)
+    if run.outcome(step.id) in {"refused", "partly"} and at_office in {"", *rights.find_refusing_offices(run, step)}:
+        yield rights.describe_refusal(run, step)
+        yield from rights.describe_refusal_grounds(run, step)
 
 
-def _family(run: RunFacts, right_id: str) -> list[Right]:
+def _list_with_divisions(run: RunFacts, right_id: str) -> list[Right]:
     """List the right and the divisions that were split off it."""
     parent_id = right_id.partition("/")[0]
     relatives = run.families.get(parent_id, ())
@@ -783,7 +786,7 @@ def _group_parts_by_office(
 ) -> dict[OfficeId, list[tuple[Right, RegisterPart]]]:
     """Group the parts of a right and its divisions by office. Keep the International Bureau only if it is alone."""
     parts_by_office: dict[OfficeId, list[tuple[Right, RegisterPart]]] = {}
-    for right in _family(run, right_id):
+    for right in _list_with_divisions(run, right_id):
         for part in _list_territorial_parts(right, run.day, at_office):
             parts_by_office.setdefault(part.office, []).append((right, part))
 

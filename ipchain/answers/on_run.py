@@ -25,22 +25,23 @@ from ipchain.answers import (
     states,
     window,
 )
-from ipchain.answers.circumstances import circumstance_of
-from ipchain.answers.figures import figure_in, limit_of
-from ipchain.answers.grounds import grounds_at, why
-from ipchain.answers.imports import import_clauses
+from ipchain.answers.circumstances import describe_fault_span
+from ipchain.answers.figures import build_metric_check, read_metric
+from ipchain.answers.grounds import explain_refusal, find_refusal_grounds
+from ipchain.answers.imports import describe_imports
 from ipchain.answers.model import Reply, Statement
-from ipchain.answers.steps import line_of
+from ipchain.answers.steps import describe_step
 from ipchain.answers.unverified import refusal_is_unverified
-from ipchain.checkers.guarantees import when_of
+from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.game import blocking_game
-from ipchain.scenario.completing.captions import purpose_of
-from ipchain.scenario.completing.requirements import figure_of
-from ipchain.scenario.parts import offices_abroad
-from ipchain.scenario.sections.expectations import ANY_GUARANTEE, Always, Expectation, Limit
-from ipchain.scenario.sections.metric_words import ANY_METRIC, REGISTRY_METRICS
+from ipchain.governance.game import build_blocking_game
+from ipchain.scenario.completing.captions import describe_motion
+from ipchain.scenario.completing.requirements import describe_limited_metric
+from ipchain.scenario.parts import list_offices_abroad
+from ipchain.scenario.sections.expectations import Always, Expectation, Limit
+from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, REGISTRY_METRICS
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Disclose, Propose, Prove, Recognise, Step, Verify, Vote
 from ipchain.scenario.sections.witness import TIME_TO_WITNESSED
@@ -48,10 +49,10 @@ from ipchain.sentences.amounts import Amount
 from ipchain.sentences.clauses import (
     answer_clause,
     as_clause,
+    describe_reason_code,
     join_clauses,
     make_literal_clause,
     question_clause,
-    reason,
     round_duration,
 )
 from ipchain.sentences.localized import LocalizedText, in_every_language
@@ -66,7 +67,7 @@ _EXPLAINED_BY_DELAYS: Final = frozenset({"technical_pass_rate", "divergence", "s
 # ---- how a step ended ------------------------------------------------------------------------------
 
 
-def outcome(run: RunFacts, question: Question) -> Reply:
+def answer_outcome(run: RunFacts, question: Question) -> Reply:
     """Answer whether a step or a deal went through.
 
     The value is yes, no, in-part, waits, outdated or lost. For a query it is the response, and for a deal the number
@@ -78,7 +79,7 @@ def outcome(run: RunFacts, question: Question) -> Reply:
     step = run.steps[question.step]
     result = run.results[question.step]
     question_text = _format_step_question(run, step)
-    response, tone = queries.line_of(run, step) or (None, None)
+    response, tone = queries.describe_query_response(run, step) or (None, None)
     grounds = tuple(filter(None, _explain_outcome(run, step)))
     step_ids = (step.id,)
 
@@ -87,8 +88,8 @@ def outcome(run: RunFacts, question: Question) -> Reply:
     if not result.outcome:
         return Reply(question_text, "waits", question_clause("waits"), grounds, step_ids)
     if step.verb == "query" and response is not None:
-        return Reply(question_text, queries.shown_as_data(run, step), response, grounds, step_ids)
-    if rewrites.certified_against(run, step):
+        return Reply(question_text, queries.format_response_as_data(run, step), response, grounds, step_ids)
+    if rewrites.find_missing_certified_block(run, step):
         value = "no" if result.outcome == "invalid" else "outdated"
         evidence = question_clause("evidence", office=run.names.office(step.office))
         return Reply(question_text, value, question_clause(f"evidence-{value}"), (evidence,), step_ids)
@@ -108,7 +109,7 @@ def _describe_decided_step(run: RunFacts, step: Step, *, is_stale: bool) -> tupl
         return "in-part", question_clause("in-part", offices=run.names.offices(accepting_offices))
     if step.id in run.lost:
         return "lost", question_clause("yes-but-lost")
-    if rewrites.taken_back_at(run, step) is not None:
+    if rewrites.find_rollback_time(run, step) is not None:
         return "lost", question_clause("yes-but-taken-back")
     if is_stale:
         return "outdated", question_clause("yes-but-outdated")
@@ -145,17 +146,20 @@ def _list_addressed_offices(run: RunFacts, step: Step) -> Sequence[str]:
     if step.verb not in {"recognise", "move", "extend", "disclose"}:
         return ()
     may_cross_ledgers = run.parts and step.verb in {"recognise", "move"}
-    offices_on_other_ledgers = offices_abroad(step, run.scenario) if may_cross_ledgers else ()
+    offices_on_other_ledgers = list_offices_abroad(step, run.scenario) if may_cross_ledgers else ()
     return offices_on_other_ledgers or getattr(step.act, "to", ())
 
 
 def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
     result = run.results[step.id]
-    code_by_office = rights.refusers(run, step)
+    code_by_office = rights.find_refusing_offices(run, step)
     if not code_by_office or not result.reason:
-        return reason(result.reason or result.outcome, step.verb)
+        return describe_reason_code(result.reason or result.outcome, step.verb)
 
-    reasons = (why(code, step.verb, grounds_at(run, step, office, code)) for office, code in code_by_office.items())
+    reasons = (
+        explain_refusal(code, step.verb, find_refusal_grounds(run, step, office, code))
+        for office, code in code_by_office.items()
+    )
     clause = join_clauses(dict.fromkeys(reasons))
     is_unverified = any(refusal_is_unverified(run, step, office, code) for office, code in code_by_office.items())
     return answer_clause("unverified", what=clause) if is_unverified else clause
@@ -164,41 +168,41 @@ def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
 def _explain_outcome(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
     """Yield the grounds for a step's outcome, with None for each that does not apply."""
     if step.id in run.crossed:
-        yield window.crossing_of(run, run.crossed[step.id])
-    yield from (rights.days_of_claim(run, claim) for claim in run.claims if claim.reference == step.id)
-    yield states.consent_lacking(run, step)
+        yield window.describe_crossing(run, run.crossed[step.id])
+    yield from (rights.describe_priority_dates(run, claim) for claim in run.claims if claim.reference == step.id)
+    yield states.describe_missing_consent(run, step)
 
     statement = _find_statement_on_step(run, step)
     yield from _list_clauses(statement)
-    yield from rights.grounds_of_refusal(run, step)
-    yield queries.source_of(run, step)
-    yield rights.of_late_refusals(run, step)
+    yield from rights.describe_refusal_grounds(run, step)
+    yield queries.describe_response_source(run, step)
+    yield rights.describe_late_refusals(run, step)
     if step.received_on:
-        yield from deadlines.earlier_receipts(run, step.right)
+        yield from deadlines.describe_earlier_receipts(run, step.right)
 
-    description, tone = line_of(run, step)
+    description, tone = describe_step(run, step)
     request = run.requests.get(step.id)
     if statement is not None or request is None or run.outcome(step.id) in {"", "refused", "partly"}:
         return
     if tone == "doubt":
         yield question_clause("became", act=run.names.act(step), line=description)
-    yield faults.wait_of(run, request)
-    if request.entry and rewrites.taken_back_at(run, step) is None:
+    yield faults.describe_long_wait(run, request)
+    if request.entry and rewrites.find_rollback_time(run, step) is None:
         yield question_clause("in-block", height=request.entry.height)
 
 
 def _find_statement_on_step(run: RunFacts, step: Step) -> Statement | None:
     """Find the statement that is specific to this kind of step. Return None for an ordinary step."""
-    ledger = run.ledger_of(step)
-    statement = settings.of_setting(run, step) or deposits.of_step(run, step)
+    ledger = run.find_ledger(step)
+    statement = settings.describe_setting_step(run, step) or deposits.describe_deposit_step(run, step)
     if statement is None and step.verb != "query":
-        statement = queries.of_query(run, step)
+        statement = queries.build_query_statement(run, step)
     if statement is None:
-        statement = members.of_new_key(ledger, step)
-    if statement is None and run.parts and offices_abroad(step, run.scenario):
-        statement = moves.of_crossing(run, step)
+        statement = members.describe_key_rotation(ledger, step)
+    if statement is None and run.parts and list_offices_abroad(step, run.scenario):
+        statement = moves.describe_cross_ledger_step(run, step)
     if statement is None and isinstance(step.act, Vote):
-        statement = members.of_motion(ledger, run.steps[step.act.proposal])
+        statement = members.describe_motion(ledger, run.steps[step.act.proposal])
     return statement
 
 
@@ -225,8 +229,8 @@ def _answer_deal_outcome(run: RunFacts, deal: str) -> Reply:
 
     grounds = []
     for step in refused_steps:
-        grounds.append(rights.refusal(run, step))
-        grounds.extend(rights.grounds_of_refusal(run, step))
+        grounds.append(rights.describe_refusal(run, step))
+        grounds.extend(rights.describe_refusal_grounds(run, step))
 
     value = {"entered": len(entered_steps), "of": len(steps)}
     return Reply(question_clause("deal", deal=deal), value, answer, tuple(grounds), tuple(step.id for step in steps))
@@ -235,7 +239,7 @@ def _answer_deal_outcome(run: RunFacts, deal: str) -> Reply:
 # ---- who can read a text ---------------------------------------------------------------------------
 
 
-def confidential(run: RunFacts, question: Question) -> Reply:
+def answer_confidential(run: RunFacts, question: Question) -> Reply:
     """Answer who can read a confidential text. The value lists the running offices that can at the end of the run."""
     step = run.steps[question.of]
     attempts = run.tried.get(question.of)
@@ -245,18 +249,20 @@ def confidential(run: RunFacts, question: Question) -> Reply:
         question_text = question_clause("readers", act=run.names.act(step))
 
     if run.outcome(step.id) == "refused":
-        return Reply(question_text, None, question_clause("not-entered"), (rights.refusal(run, step),), (step.id,))
+        return Reply(
+            question_text, None, question_clause("not-entered"), (rights.describe_refusal(run, step),), (step.id,)
+        )
     if not attempts:
         return Reply(question_text, "unknown", question_clause("unknown"))
 
     readers = list(dict.fromkeys(attempt.office for attempt in attempts if attempt.came_of_it == "read"))
     tested_offices = {attempt.office for attempt in attempts}
-    untested_offices = [office for office in run.ledger_of(step).profiles if office not in tested_offices]
+    untested_offices = [office for office in run.find_ledger(step).profiles if office not in tested_offices]
     clauses = [run.names.offices(readers) if readers else question_clause("no-reader")]
     if untested_offices:
         clauses.append(question_clause("where-unknown", offices=run.names.offices(untested_offices)))
 
-    grounds = _list_clauses(rights.of_secret(run, step))
+    grounds = _list_clauses(rights.describe_confidentiality(run, step))
     related_ids = (related.id for related in run.steps.values() if getattr(related.act, "contents_of", "") == step.id)
     return Reply(question_text, sorted(readers), join_clauses(clauses), grounds, (step.id, *related_ids))
 
@@ -264,35 +270,35 @@ def confidential(run: RunFacts, question: Question) -> Reply:
 # ---- motions ---------------------------------------------------------------------------------------
 
 
-def decision(run: RunFacts, question: Question) -> Reply:
+def answer_decision(run: RunFacts, question: Question) -> Reply:
     """Answer whether a motion passed. The value is adopted, rejected, lapsed or open."""
     step = run.steps[question.proposal]
-    ledger = run.ledger_of(step)
+    ledger = run.find_ledger(step)
     question_text = question_clause("decision", motion=_name_motion(run, step))
     motion = ledger.motions.get(step.id)
     if motion is None:
         return _reply_without_motion(run, step, question_text)
 
     value = motion.decided.outcome if motion.decided else "open"
-    grounds = _list_clauses(members.of_motion(ledger, step))
-    vote_ids = (related.id for related in run.steps_naming(step.id) if isinstance(related.act, Vote))
+    grounds = _list_clauses(members.describe_motion(ledger, step))
+    vote_ids = (related.id for related in run.list_steps_naming(step.id) if isinstance(related.act, Vote))
     return Reply(question_text, value, question_clause(f"motion-{value}"), grounds, (step.id, *vote_ids))
 
 
-def power(run: RunFacts, question: Question) -> Reply:
+def answer_power(run: RunFacts, question: Question) -> Reply:
     """Answer who can block a motion, under the constitution that governs it.
 
     The value has the offices that can block it `alone`, and the `fewest` number of offices that can together.
     """
     step = run.steps[question.proposal]
-    ledger = run.ledger_of(step)
+    ledger = run.find_ledger(step)
     question_text = question_clause("power", motion=_name_motion(run, step))
     motion = ledger.motions.get(step.id)
     if motion is None or not isinstance(step.act, Propose):
         return _reply_without_motion(run, step, question_text)
 
-    grounds = _list_clauses(members.of_motion(ledger, step))
-    game = blocking_game(members.electorate_for(ledger, step.act, motion.opened))
+    grounds = _list_clauses(members.describe_motion(ledger, step))
+    game = build_blocking_game(members.find_electorate(ledger, step.act, motion.opened))
     veto_players = game.veto_players
     fewest_to_block = game.fewest_to_block
     if veto_players:
@@ -305,7 +311,7 @@ def power(run: RunFacts, question: Question) -> Reply:
 def _describe_purpose(run: RunFacts, proposal_id: str) -> LocalizedText:
     act = run.steps[proposal_id].act
     assert isinstance(act, Propose), act
-    return run.names.written(partial(purpose_of, act.content))
+    return run.names.written(partial(describe_motion, act.content))
 
 
 def _name_motion(run: RunFacts, step: Step) -> Sentence:
@@ -317,25 +323,27 @@ def _name_motion(run: RunFacts, step: Step) -> Sentence:
 
 
 def _reply_without_motion(run: RunFacts, step: Step, question_text: Sentence) -> Reply:
-    grounds = (rights.refusal(run, step),) if run.outcome(step.id) == "refused" else ()
+    grounds = (rights.describe_refusal(run, step),) if run.outcome(step.id) == "refused" else ()
     return Reply(question_text, None, question_clause("no-motion"), grounds, (step.id,))
 
 
 # ---- guarantees ------------------------------------------------------------------------------------
 
 
-def always(run: RunFacts, question: Question) -> Reply:
+def answer_always(run: RunFacts, question: Question) -> Reply:
     """Answer whether a guarantee held throughout the run. The value is the checker's verdict: yes, no or unknown."""
     guarantee = question.guarantee
     if f"always-{guarantee}" in question_clause:
         question_text = question_clause(f"always-{guarantee}")
     else:
-        question_text = question_clause("always", guarantee=as_clause(ANY_GUARANTEE[guarantee]))
+        question_text = question_clause("always", guarantee=as_clause(GUARANTEE_DESCRIPTIONS[guarantee]))
 
-    violation = next((verdict for name, verdict in failures.breaks(run) if name == guarantee), None)
+    violation = next((verdict for name, verdict in failures.find_violated_guarantees(run) if name == guarantee), None)
     if guarantee == "same-ledger" and not run.parts and run.split is not None:
-        legal_consequences = [failures.law_of_split(run, run.split)] if len(run.split.sides) > 1 else []
-        split_clauses = _list_clauses(failures.of_split(run, run.split))
+        legal_consequences = (
+            [failures.describe_legal_effect_of_split(run, run.split)] if len(run.split.sides) > 1 else []
+        )
+        split_clauses = _list_clauses(failures.describe_split(run, run.split))
         return Reply(question_text, "no", question_clause("no"), (*split_clauses, *legal_consequences))
     if violation is not None:
         return Reply(question_text, "no", question_clause("no"), (as_clause(violation.observed),))
@@ -350,8 +358,10 @@ def always(run: RunFacts, question: Question) -> Reply:
 
     grounds: list[Sentence] = []
     if not run.parts and not run.split:
-        grounds += _list_clauses(faults.of_lost_vote(run))
-        grounds += _list_clauses(faults.of_loss(run) if guarantee == "nothing-lost" else faults.of_ledger(run))
+        grounds += _list_clauses(faults.describe_lost_votes(run))
+        grounds += _list_clauses(
+            faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)
+        )
     grounds.append(question_clause("checked", count=Count(verdict.checks)))
     return Reply(question_text, "yes", question_clause("yes"), tuple(grounds))
 
@@ -362,7 +372,7 @@ def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
         if verdict.built_in and verdict.id == guarantee:
             return verdict
     for expectation, verdict in run.judged:
-        if expectation.check == Always(guarantee) and when_of(expectation).is_always and not expectation.ledger:
+        if expectation.check == Always(guarantee) and build_window(expectation).is_always and not expectation.ledger:
             return verdict
     return None
 
@@ -370,14 +380,14 @@ def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
 # ---- metrics ---------------------------------------------------------------------------------------
 
 
-def metric(run: RunFacts, question: Question) -> Reply:
+def answer_metric(run: RunFacts, question: Question) -> Reply:
     """Answer what value a metric had. Times are in microseconds, and shares are fractions of 1."""
-    expectation = limit_of(question)
+    expectation = build_metric_check(question)
     check = expectation.check
     assert isinstance(check, Limit), check
     question_text = _format_metric_question(run, expectation, check)
-    value, sample_count = figure_in(run, expectation)
-    unit = ANY_METRIC[check.metric].unit
+    value, sample_count = read_metric(run, expectation)
+    unit = ALL_METRICS[check.metric].unit
     if value is None:
         key = "too-few" if sample_count else "no-figure"
         return Reply(question_text, "unknown", question_clause(key, count=sample_count))
@@ -404,10 +414,10 @@ def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limi
             return question_clause("final-within", share=_PERCENTILES[check.stat], **facts)
 
     key = f"figure-{check.metric}"
-    if key in question_clause and check.stat == ANY_METRIC[check.metric].stat and check.of is None:
+    if key in question_clause and check.stat == ALL_METRICS[check.metric].stat and check.of is None:
         return question_clause(key, **facts)
 
-    metric_name = run.names.written(partial(figure_of, check))
+    metric_name = run.names.written(partial(describe_limited_metric, check))
     if period:
         return question_clause("figure", what=metric_name, **facts)
     name_without_comma = in_every_language(lambda language: metric_name.in_language(language).rstrip(","))
@@ -418,7 +428,7 @@ def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Senten
     """Describe the part of the run over which the metric is measured. Return None for the whole run."""
     for span in run.faults:
         if span.fault.id == expectation.during:
-            return circumstance_of(run, span)
+            return describe_fault_span(run, span)
     if expectation.during:
         return answer_clause("window-during", name=expectation.during)
     if expectation.after:
@@ -430,7 +440,7 @@ def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Senten
 
 def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
     """Yield the events of the run that explain the metric's value, with None for each that does not apply."""
-    definition = ANY_METRIC[check.metric]
+    definition = ALL_METRICS[check.metric]
     if definition.is_whole_run and check.metric not in _EXPLAINED_BY_DELAYS:
         return
     witness = run.scenario.witness
@@ -439,14 +449,16 @@ def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
         return
 
     if check.metric in REGISTRY_METRICS:
-        yield from _list_clauses(following.of_registry(run, holders_first=check.metric != "revocation_time"))
+        yield from _list_clauses(following.describe_registry(run, holders_first=check.metric != "revocation_time"))
     if check.metric == "charged_after_end":
         yield from duties.describe_most_urgent(run)
     if run.parts:
         return
 
     if definition.needs == "holdings":
-        yield from import_clauses(run)
-    yield from _list_clauses(members.of_load(run) if definition.needs == "motions" else settings.of_late_offices(run))
+        yield from describe_imports(run)
+    yield from _list_clauses(
+        members.describe_motion_load(run) if definition.needs == "motions" else settings.describe_late_upgrades(run)
+    )
     if run.faults:
-        yield faults.cost(run, check.at_office or "")
+        yield faults.describe_fault_impact(run, check.at_office or "")

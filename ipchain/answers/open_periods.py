@@ -2,19 +2,19 @@
 
 from collections.abc import Iterator
 
-from ipchain.answers.rights import refusers
+from ipchain.answers.rights import find_refusing_offices
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.calendar import day_before
 from ipchain.rights.right import Right
-from ipchain.scenario.data.offices import known_codes, load_profile
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.sections.steps import Extend, Register, Step
 from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Sentence
 
 
-def period_remarks(run: RunFacts) -> Iterator[Sentence]:
+def describe_missing_law(run: RunFacts) -> Iterator[Sentence]:
     """Yield a remark for each gap in the offices' law that the run touched.
 
     The gaps are: offices of unknown law, kinds of right for which an office keeps no register, and missing facts.
@@ -25,7 +25,7 @@ def period_remarks(run: RunFacts) -> Iterator[Sentence]:
 
     refused_acts = (step.act for step in run.steps.values() if run.results[step.id].reason == "kind-not-kept")
     for kind in dict.fromkeys(act.kind for act in refused_acts if isinstance(act, Register)):
-        codes = tuple(code for code in known_codes() if kind in load_profile(code).legal.protection)
+        codes = tuple(code for code in list_offices_with_file() if kind in load_profile(code).legal.protection)
         yield answer_clause("kind-elsewhere", kind=kind.value, codes=codes, count=len(codes))
 
     for (office, fact_name), acts in _group_acts_by_missing_fact(run).items():
@@ -81,7 +81,7 @@ def _list_deciding_facts_of_extension(
     if run.results[step.id].reason == "route-closed":
         closed_offices = list(extension.to)
     else:
-        closed_offices = [office for office, code in refusers(run, step).items() if code == "route-closed"]
+        closed_offices = [office for office, code in find_refusing_offices(run, step).items() if code == "route-closed"]
     if right.international is None:
         yield from ((office, "pct.national_phase") for office in closed_offices if office in run.profiles)
 

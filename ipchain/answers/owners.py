@@ -6,7 +6,7 @@ from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Sentence
 
 
-def owners_of(run: RunFacts, owners: Owners) -> Sentence:
+def describe_owners(run: RunFacts, owners: Owners) -> Sentence:
     """Name the owners, each with its share if there are several."""
     if len(owners) == 1:
         return run.names.party(owners[0][0])
@@ -16,6 +16,6 @@ def owners_of(run: RunFacts, owners: Owners) -> Sentence:
     )
 
 
-def shares_of(owners: Owners) -> dict[str, str]:
+def format_shares(owners: Owners) -> dict[str, str]:
     """Map each owner to its share, as plain data: `{"alder": "1/1"}`."""
     return {party: f"{numerator}/{denominator}" for party, numerator, denominator in sorted(owners)}

@@ -6,13 +6,13 @@ An office responds from its own copy of the ledger, which may lack entries that 
 from collections.abc import Iterator
 from datetime import date
 
-from ipchain.answers.circumstances import during
+from ipchain.answers.circumstances import describe_active_fault
 from ipchain.answers.model import Statement, Tone
-from ipchain.answers.owners import owners_of, shares_of
-from ipchain.answers.states import fallen_parts, parts_of, state_of
+from ipchain.answers.owners import describe_owners, format_shares
+from ipchain.answers.states import describe_right_state, list_fallen_parts, list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.run_law import Change, RunLaw
-from ipchain.rights.right import Right, licensees_of
+from ipchain.rights.right import Right, list_licensees
 from ipchain.scenario.sections.steps import Certify, Query, Step, Verify
 from ipchain.sentences.clauses import (
     answer_clause,
@@ -26,12 +26,12 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import CertificateIssued
 
 
-def line_of(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | None:
+def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | None:
     """Describe the response to a `query`, `certify` or `verify` step. The tone is "doubt" if it was stale.
 
     Return None for any other step, and for one that got no response.
     """
-    ledger = run.ledger_of(step)
+    ledger = run.find_ledger(step)
     act = step.act
     if isinstance(act, Verify) and run.outcome(step.id) in {"valid", "outdated"}:
         return _describe_verification(ledger, step, act)
@@ -43,11 +43,11 @@ def line_of(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | None:
 
     right = reported_change.after
     key = "asked-issued" if isinstance(act, Certify) else "asked-owner"
-    response = legal_clause(key, owners=owners_of(ledger, right.title.owners()))
+    response = legal_clause(key, owners=describe_owners(ledger, right.title.owners()))
     if isinstance(act, Query):
         response = join_clauses((response, *_describe_states_and_licensees(ledger, step, right)))
 
-    if staleness := _behind(ledger, step, reported_change):
+    if staleness := _describe_staleness(ledger, step, reported_change):
         return join_clauses((response, staleness)), "doubt"
     return response, "done"
 
@@ -60,16 +60,16 @@ def _describe_states_and_licensees(run: RunFacts, step: Step, right: Right) -> I
     for state, offices in offices_by_state.items():
         yield legal_clause("asked-state", state=state, offices=run.names.offices(offices))
 
-    if licensees := [run.names.party(party) for party in licensees_of(right, day)]:
+    if licensees := [run.names.party(party) for party in list_licensees(right, day)]:
         yield legal_clause("asked-licensees", parties=join_with_and(licensees))
 
 
-def of_query(run: RunFacts, step: Step) -> Statement | None:
+def build_query_statement(run: RunFacts, step: Step) -> Statement | None:
     """Build the statement on a `query`, `certify` or `verify` step, naming any fault that affected its office.
 
     Return None for any other step, and for one that got no response.
     """
-    description = line_of(run, step)
+    description = describe_query_response(run, step)
     result = run.results[step.id]
     office = getattr(step.act, "at_office", None)
     if description is None or office is None:
@@ -84,16 +84,16 @@ def of_query(run: RunFacts, step: Step) -> Statement | None:
         summary = answer_clause("reply-verify-goods", reply=response, party=party, goods=subject_act.goods, **facts)
     else:
         summary = answer_clause(f"reply-{step.verb}", reply=response, **facts)
-    if circumstance := during(run, result.decided_us or 0, office, is_named=isinstance(step.act, Query)):
+    if circumstance := describe_active_fault(run, result.decided_us or 0, office, is_named=isinstance(step.act, Query)):
         summary = answer_clause("with-circumstance", circumstance=circumstance, clause=summary)
 
-    detail = _earlier_end(run, subject_step) if result.reason == "right-ended" else None
+    detail = _describe_retroactive_end(run, subject_step) if result.reason == "right-ended" else None
     if detail is None and tone == "doubt":
-        detail = state_of(run, subject_step.right, fallen_parts(run, subject_step.right))
+        detail = describe_right_state(run, subject_step.right, list_fallen_parts(run, subject_step.right))
     return Statement("right", summary, detail, f"StepDecided {step.id}; BlockCommitted", step.id, result.decided_us)
 
 
-def source_of(run: RunFacts, step: Step) -> Sentence | None:
+def describe_response_source(run: RunFacts, step: Step) -> Sentence | None:
     """Describe from which copy of the ledger a query was answered, and during which fault. None if it was not."""
     result = run.results[step.id]
     if not isinstance(step.act, Query) or result.outcome != "answered":
@@ -101,28 +101,28 @@ def source_of(run: RunFacts, step: Step) -> Sentence | None:
 
     key = "from-latest" if step.act.latest else "from-own-copy"
     clause = question_clause(key, office=run.names.office(step.office))
-    circumstance = during(run, result.decided_us or 0, step.office, is_named=True)
+    circumstance = describe_active_fault(run, result.decided_us or 0, step.office, is_named=True)
     return answer_clause("with-circumstance", circumstance=circumstance, clause=clause) if circumstance else clause
 
 
-def shown_as_data(run: RunFacts, step: Step) -> dict[str, object] | None:
+def format_response_as_data(run: RunFacts, step: Step) -> dict[str, object] | None:
     """Return the owners, the states by office and the licensees in a query's response, or None without one."""
-    reported_change = _find_reported_change(run.ledger_of(step), step)
+    reported_change = _find_reported_change(run.find_ledger(step), step)
     if reported_change is None:
         return None
 
     right = reported_change.after
     day = _get_response_day(run, step)
     return {
-        "owners": shares_of(right.title.owners()),
+        "owners": format_shares(right.title.owners()),
         "states": {part.office: part.state.value for part in right.parts_on(day)},
-        "licensees": list(licensees_of(right, day)),
+        "licensees": list(list_licensees(right, day)),
     }
 
 
-def _earlier_end(run: RunFacts, certify_step: Step) -> Sentence | None:
+def _describe_retroactive_end(run: RunFacts, certify_step: Step) -> Sentence | None:
     """Note that a certified right ended with effect from a day before the register showed it. None if it did not."""
-    for part in parts_of(run, certify_step.right):
+    for part in list_territorial_parts(run, certify_step.right):
         if part.office != certify_step.office or part.is_live:
             continue
         ended_on = run.law.rights[certify_step.right].for_part(part).ended_on(part)
@@ -138,7 +138,7 @@ def _get_response_day(run: RunFacts, step: Step) -> date:
 
 def _get_ledger_at_response(run: RunFacts, step: Step) -> RunLaw:
     """Get the rights on the ledger that existed when the step was decided, before any later rewrite."""
-    return run.copy_at(run.results[step.id].decided_us or 0)
+    return run.replay_copy_at(run.results[step.id].decided_us or 0)
 
 
 def _find_reported_change(run: RunFacts, step: Step) -> Change | None:
@@ -154,7 +154,7 @@ def _find_reported_change(run: RunFacts, step: Step) -> Change | None:
     return next((change for change in history if change.entry.entry == certificate.entry), None)
 
 
-def _behind(run: RunFacts, step: Step, reported_change: Change) -> Sentence | None:
+def _describe_staleness(run: RunFacts, step: Step, reported_change: Change) -> Sentence | None:
     """Describe the entries on the right that were final at the request, but that the office lacked. None if none."""
     heights = run.heights[step.id]
     history = _get_ledger_at_response(run, step).history(step.right, heights.when_asked)
@@ -177,7 +177,7 @@ def _behind(run: RunFacts, step: Step, reported_change: Change) -> Sentence | No
     actual_owners = actual_right.title.owners()
     if actual_owners == reported_right.title.owners():
         return clause
-    return legal_clause("asked-other-owner", clause=clause, owners=owners_of(run, actual_owners))
+    return legal_clause("asked-other-owner", clause=clause, owners=describe_owners(run, actual_owners))
 
 
 def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sentence, Tone]:

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from ipchain.answers import deadlines, deposits, duties, failures, faults, items, members, moves, rights, window
 from ipchain.answers.diagnosis import prefix_with_ledger
 from ipchain.answers.entitlement import describe_unknown_entitlement
-from ipchain.answers.imports import import_clauses
-from ipchain.answers.open_periods import period_remarks
-from ipchain.answers.rewrites import witness_remarks
-from ipchain.answers.settings import setting_remarks
-from ipchain.answers.steps import refused_load
+from ipchain.answers.imports import describe_imports
+from ipchain.answers.open_periods import describe_missing_law
+from ipchain.answers.rewrites import list_witness_remarks
+from ipchain.answers.settings import list_setting_remarks
+from ipchain.answers.steps import describe_refused_load
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Count, Sentence
@@ -17,28 +17,28 @@ from ipchain.sentences.sentence import Count, Sentence
 
 def collect_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Yield every remark, in the order in which they are shown."""
-    yield from setting_remarks(run)
+    yield from list_setting_remarks(run)
     if sizes := run.scenario.signature_sizes:
         yield answer_clause("signature-sizes", signature=Count(sizes.signature), frame=Count(sizes.frame_signature))
 
-    yield from items.item_remarks(run)
+    yield from items.remark_on_items(run)
     yield from duties.describe_most_urgent(run)
-    yield from deposits.erasures(run)
-    yield from deposits.without_filing(run)
+    yield from deposits.describe_erasures(run)
+    yield from deposits.describe_unregistered_protection(run)
     if not run.parts:
-        yield from members.fewer_liars(run)
+        yield from members.describe_reduced_tolerance(run)
 
-    yield from period_remarks(run)
-    yield from deadlines.unverified_weekends(run)
-    yield from deadlines.open_to_absolute_grounds(run)
-    yield from deadlines.earlier_receipts(run)
-    yield from deadlines.awaiting_grant(run)
-    yield from deadlines.terms_run_out(run)
+    yield from describe_missing_law(run)
+    yield from deadlines.describe_unverified_weekends(run)
+    yield from deadlines.describe_open_absolute_grounds(run)
+    yield from deadlines.describe_earlier_receipts(run)
+    yield from deadlines.describe_applications_awaiting_grant(run)
+    yield from deadlines.describe_expired_terms(run)
 
     yield from describe_unknown_entitlement(run)
-    yield from rights.identical_marks(run)
+    yield from rights.describe_identical_marks(run)
     if run.split is not None and len(run.split.sides) > 1:
-        yield failures.law_of_split(run, run.split)
+        yield failures.describe_legal_effect_of_split(run, run.split)
 
     if run.parts:
         yield from _remark_on_linked_ledgers(run)
@@ -47,19 +47,23 @@ def collect_remarks(run: RunFacts) -> Iterator[Sentence]:
 
 
 def _remark_on_single_ledger(run: RunFacts) -> Iterator[Sentence]:
-    for statement in (members.of_theft(run), members.of_membership(run), faults.of_lost_vote(run)):
+    for statement in (
+        members.describe_key_theft(run),
+        members.describe_membership_changes(run),
+        faults.describe_lost_votes(run),
+    ):
         if statement:
             yield statement.first
     yield from _list_ledger_remarks(run)
 
 
 def _remark_on_linked_ledgers(run: RunFacts) -> Iterator[Sentence]:
-    yield from window.crossings(run)
-    for _, clause in window.disagreements(run):
+    yield from window.describe_crossings(run)
+    for _, clause in window.describe_ledger_disagreements(run):
         yield clause
-    yield from moves.titles_in_transit(run)
-    yield from moves.dealings_in_transit(run)
-    yield from moves.remarks_on_links(run)
+    yield from moves.describe_titles_in_transit(run)
+    yield from moves.describe_dealings_in_transit(run)
+    yield from moves.list_link_remarks(run)
 
     for ledger, ledger_run in run.parts.items():
         for clause in _list_ledger_remarks(ledger_run):
@@ -68,4 +72,4 @@ def _remark_on_linked_ledgers(run: RunFacts) -> Iterator[Sentence]:
 
 def _list_ledger_remarks(run: RunFacts) -> tuple[Sentence, ...]:
     """List the remarks that apply to any ledger, whether it stands alone or is linked to others."""
-    return (*refused_load(run), *import_clauses(run), *witness_remarks(run))
+    return (*describe_refused_load(run), *describe_imports(run), *list_witness_remarks(run))

@@ -19,27 +19,28 @@ from typing import Any, Final, Generic, Literal, NamedTuple, Protocol, TypeVar
 
 from msgspec import structs
 
-from ipchain.answers.suspects import steps_on_subject
-from ipchain.checkers.guarantees import when_of
+from ipchain.answers.suspects import find_related_steps
+from ipchain.checkers.guarantees import build_window
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import compute_deadline, compute_time_left, run
 from ipchain.metrics.legal_calendar import LegalCalendar
 from ipchain.names import DAY, SECOND, Micros
 from ipchain.plugins.mistakes import CodeNotAllowed
-from ipchain.scenario.changes import Change, Unplayable, change_of, changed, steps_named_by
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.changes import Change, Unplayable, apply_change, parse_change
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
+from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.loader import reread
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.law_expectations import ReadBy
-from ipchain.scenario.sections.metric_words import ANY_METRIC
-from ipchain.scenario.sections.questions import SLOTS, Question
-from ipchain.scenario.sections.steps import ENTERS_NOTHING
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.scenario.sections.questions import QUESTION_SLOTS, Question
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
+from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.trace import CalendarJumped, Requested
 
-SEEDS: Final = 3
-SEEDS_OF_A_RACE: Final = 10
+SEED_COUNT: Final = 3
+SEED_COUNT_WITH_RACE: Final = 10
 """Where two steps on the right overlap in time, three seeds agree too often by luck."""
 
 _DIFFERENCE_RATIO: Final = 0.9
@@ -48,7 +49,7 @@ _QUIET_MARGIN_US: Final[Micros] = 3 * SECOND
 """How long a shortened replay must go on after its last step and fault."""
 _SETTLED_BY_STEPS: Final = frozenset({"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome"})
 
-Finding = Literal["decides", "same", "chance", "no-subject", "not-known", "days-move", "out-of-time", "no-code"]
+ReplayFinding = Literal["decides", "same", "chance", "no-subject", "not-known", "days-move", "out-of-time", "no-code"]
 
 
 class HasValue(Protocol):
@@ -62,11 +63,11 @@ class HasValue(Protocol):
 AnswerT = TypeVar("AnswerT", bound=HasValue)
 
 
-class Tried(NamedTuple, Generic[AnswerT]):
+class ReplayResult(NamedTuple, Generic[AnswerT]):
     """The result of testing one change. `answer` is that under the original seed, or None if it was inconclusive."""
 
     change: Change
-    finding: Finding
+    finding: ReplayFinding
     answer: AnswerT | None = None
 
 
@@ -89,7 +90,7 @@ class _RunSummary(NamedTuple, Generic[AnswerT]):
 class _Inconclusive(Exception):
     """A replay cannot show whether the change matters. `finding` says why."""
 
-    def __init__(self, finding: Finding) -> None:
+    def __init__(self, finding: ReplayFinding) -> None:
         self.finding = finding
 
 
@@ -100,7 +101,7 @@ def can_replay(facts: RunFacts) -> bool:
     return result.complete and bool(result.digest) and not scenario.cell and scenario.part_of is None
 
 
-def deadline_of(facts: RunFacts) -> int | None:
+def compute_replay_deadline(facts: RunFacts) -> int | None:
     """Compute when the run's time budget ends, on the monotonic clock. A stored run gets its whole budget again."""
     left_us = facts.scenario.budget.wall_time_us if facts.result.left_us is None else facts.result.left_us
     return compute_deadline(left_us)
@@ -126,23 +127,23 @@ class Replays(Generic[AnswerT]):
         self.until_ns = until_ns
         self._is_measured = question.kind == "metric" and bool(facts.scenario.warm_up_us and facts.result.measurements)
         """Only a measured run excludes the warm-up from its metrics."""
-        self.story: Final = with_chaos(facts.scenario)
+        self.story: Final = expand_random_faults(facts.scenario)
         self._unchanged = {0: self._summarise(facts, answer)}
         """The runs without any change, by the offset of their seed from the original seed."""
 
     def change(self, text: str) -> Change:
         """Parse a change as `but_for` writes it. Raise `Unplayable` if it cannot be applied."""
-        return change_of(text, self.story, self._question, reread)
+        return parse_change(text, self.story, self._question, reread)
 
-    def test(self, change: Change) -> Tried[AnswerT]:
+    def test(self, change: Change) -> ReplayResult[AnswerT]:
         """Replay the run with this change. Try further seeds only if the answer differs."""
         try:
             replay = self._replay_with_change(change, 0)
-            return Tried(change, self._judge(change, replay), replay.answer)
+            return ReplayResult(change, self._judge(change, replay), replay.answer)
         except _Inconclusive as inconclusive:
-            return Tried(change, inconclusive.finding)
+            return ReplayResult(change, inconclusive.finding)
 
-    def together(self, results: Sequence[Tried[AnswerT]]) -> Tried[AnswerT] | None:
+    def together(self, results: Sequence[ReplayResult[AnswerT]]) -> ReplayResult[AnswerT] | None:
         """Find steps and faults whose removal changes the answer together, though that of each alone does not.
 
         The faults are tried by themselves first. Return None if no such set is decisive.
@@ -178,9 +179,9 @@ class Replays(Generic[AnswerT]):
             value = self._replay_with_change(self.change("+".join(names)), 0).answer.value
         except (Unplayable, _Inconclusive):
             return False
-        return value not in (None, "unknown") and differ([self._unchanged[0].answer.value], [value])
+        return value not in (None, "unknown") and values_differ([self._unchanged[0].answer.value], [value])
 
-    def _judge(self, change: Change, first_replay: _RunSummary[AnswerT]) -> Finding:
+    def _judge(self, change: Change, first_replay: _RunSummary[AnswerT]) -> ReplayFinding:
         """Decide whether the change causes a different answer, replaying under further seeds to rule out chance."""
         baselines = [self._unchanged[0]]
         replays = [first_replay]
@@ -209,7 +210,7 @@ class Replays(Generic[AnswerT]):
     def _replay_with_change(self, change: Change, seed_offset: int) -> _RunSummary[AnswerT]:
         """Replay with the change. Raise `_Inconclusive` if it moves a step to another legal day as a side effect."""
         baseline = self._replay_unchanged(seed_offset)
-        scenario = changed(self.story, change, baseline.moments)
+        scenario = apply_change(self.story, change, baseline.moments)
         replay = self._play(scenario, seed_offset, baseline, keeps_day=not change.moves_steps)
         if change.moves_steps:
             return replay
@@ -236,7 +237,7 @@ class Replays(Generic[AnswerT]):
         scenario = replace(scenario, seed=seed, ask=(question,), expect=self._select_checks(), built_in=False)
         facts = self._run_shortened(scenario, baseline) or self._run(scenario)
 
-        has_open_day = question.as_of is None and "as_of" in SLOTS[question.kind]
+        has_open_day = question.as_of is None and "as_of" in QUESTION_SLOTS[question.kind]
         if keeps_day and has_open_day and facts.day != baseline.day:
             question = structs.replace(question, as_of=baseline.day)
         return self._summarise(facts, self._answer_question(facts, question), question.as_of)
@@ -281,7 +282,7 @@ class Replays(Generic[AnswerT]):
             check = Always(question.guarantee)
             for expectation in self.story.expect:
                 is_same_guarantee = expectation.kind == "always" and expectation.check == check
-                if is_same_guarantee and not expectation.ledger and when_of(expectation).is_always:
+                if is_same_guarantee and not expectation.ledger and build_window(expectation).is_always:
                     return (expectation,)
             return (Expectation("asked", "always", check, "should", "", "", "", 0),)
 
@@ -300,7 +301,9 @@ class Replays(Generic[AnswerT]):
             moments |= {span.fault.id: span.from_us for span in ledger.faults}
 
         relevant_ids = _find_relevant_steps(facts, self._question)
-        submission_days = {step_id: day for step_id, day in days_handed_in(facts).items() if step_id in relevant_ids}
+        submission_days = {
+            step_id: day for step_id, day in find_submission_days(facts).items() if step_id in relevant_ids
+        }
         decision_days = {
             step_id: result.decided_on
             for step_id, result in results.items()
@@ -317,7 +320,7 @@ class Replays(Generic[AnswerT]):
         )
 
 
-def differ(before: Sequence[Any], after: Sequence[Any]) -> bool:
+def values_differ(before: Sequence[Any], after: Sequence[Any]) -> bool:
     """Return whether no value with the change equals one without it. Ranges of a metric must be 10 % apart."""
     if all(isinstance(value, float) for value in (*before, *after)):
         return bool(max(after) < _DIFFERENCE_RATIO * min(before) or max(before) < _DIFFERENCE_RATIO * min(after))
@@ -325,7 +328,7 @@ def differ(before: Sequence[Any], after: Sequence[Any]) -> bool:
 
 
 def _answers_differ(baselines: Sequence[_RunSummary[AnswerT]], replays: Sequence[_RunSummary[AnswerT]]) -> bool:
-    return differ([baseline.answer.value for baseline in baselines], [replay.answer.value for replay in replays])
+    return values_differ([baseline.answer.value for baseline in baselines], [replay.answer.value for replay in replays])
 
 
 def _submission_days_differ(baseline: _RunSummary[AnswerT], replay: _RunSummary[AnswerT]) -> bool:
@@ -333,7 +336,7 @@ def _submission_days_differ(baseline: _RunSummary[AnswerT], replay: _RunSummary[
 
 
 def _count_seeds_needed(summaries: Sequence[_RunSummary[AnswerT]]) -> int:
-    return SEEDS_OF_A_RACE if any(summary.has_race for summary in summaries) else SEEDS
+    return SEED_COUNT_WITH_RACE if any(summary.has_race for summary in summaries) else SEED_COUNT
 
 
 def _find_early_jumps(scenario: Scenario, baseline: _RunSummary[AnswerT], replay: _RunSummary[AnswerT]) -> set[str]:
@@ -350,18 +353,18 @@ def _find_relevant_steps(facts: RunFacts, question: Question) -> set[str]:
     """Find the steps whose timing can matter: those that make an entry, the one in question, and those it names."""
     ids_in_question = {question.step}
     if question.step:
-        ids_in_question.update(steps_named_by(facts.steps[question.step]))
+        ids_in_question.update(list_referenced_steps(facts.steps[question.step]))
     return {
         step_id
         for step_id, step in facts.steps.items()
-        if step.verb not in ENTERS_NOTHING or step_id in ids_in_question
+        if step.verb not in VERBS_WITHOUT_ENTRY or step_id in ids_in_question
     }
 
 
 def _has_race(facts: RunFacts, question: Question, relevant_ids: set[str]) -> bool:
     """Return whether two relevant steps on the question's subject were pending at the same time."""
     spans = []
-    for step in steps_on_subject(facts, question):
+    for step in find_related_steps(facts, question):
         if step.id not in relevant_ids:
             continue
         result = facts.results[step.id]
@@ -375,7 +378,7 @@ def _has_race(facts: RunFacts, question: Question, relevant_ids: set[str]) -> bo
     )
 
 
-def days_handed_in(facts: RunFacts) -> dict[str, date]:
+def find_submission_days(facts: RunFacts) -> dict[str, date]:
     """Find the legal day on which each step was submitted.
 
     A calendar jump and the steps around it share one timestamp, so the order in the trace decides.
@@ -406,7 +409,7 @@ def _is_settled_by_steps(scenario: Scenario, question: Question) -> bool:
 
     That holds if only steps make entries on the rights that the scenario names, and only jumps move the calendar.
     """
-    if any((scenario.ledgers, scenario.holdings, scenario.voting, scenario.plugins, byzantine_offices(scenario))):
+    if any((scenario.ledgers, scenario.holdings, scenario.voting, scenario.plugins, find_byzantine_offices(scenario))):
         return False
     if any(load.acts for load in scenario.load):
         return False
@@ -421,4 +424,4 @@ def _needs_messages(scenario: Scenario, question: Question) -> bool:
     """Return whether the trace must keep messages: for a plugin, or for a metric of bytes or messages."""
     if scenario.plugin(question.name or question.guarantee) is not None:
         return True
-    return question.kind == "metric" and (ANY_METRIC[question.name].unit == "bytes" or "messages" in question.name)
+    return question.kind == "metric" and (ALL_METRICS[question.name].unit == "bytes" or "messages" in question.name)

@@ -8,23 +8,23 @@ from msgspec.structs import replace
 from ipchain.answers import on_rights, on_run, rewrites
 from ipchain.answers.model import Asked, Cause, Reply
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.scenario.sections.questions import Question, QuestionKind, slots_of
+from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
 from ipchain.sentences.clauses import as_sentence
 
 _READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], Reply]]] = {
-    "owner": on_rights.owner,
-    "status": on_rights.status,
-    "ranks_from": on_rights.ranks_from,
-    "settles": on_rights.settles,
-    "legal_effect": on_rights.legal_effect,
-    "owed": on_rights.owed,
-    "outcome": on_run.outcome,
-    "confidential": on_run.confidential,
-    "decision": on_run.decision,
-    "power": on_run.power,
-    "always": on_run.always,
-    "metric": on_run.metric,
-    "noticed": rewrites.noticed,
+    "owner": on_rights.answer_owner,
+    "status": on_rights.answer_status,
+    "ranks_from": on_rights.answer_ranks_from,
+    "settles": on_rights.answer_settles,
+    "legal_effect": on_rights.answer_legal_effect,
+    "owed": on_rights.answer_owed,
+    "outcome": on_run.answer_outcome,
+    "confidential": on_run.answer_confidential,
+    "decision": on_run.answer_decision,
+    "power": on_run.answer_power,
+    "always": on_run.answer_always,
+    "metric": on_run.answer_metric,
+    "noticed": rewrites.answer_noticed,
 }
 
 
@@ -34,11 +34,11 @@ def reply_to(run: RunFacts, question: Question) -> Reply:
     return replace(reply, because=tuple(dict.fromkeys(reply.because)))
 
 
-def asked(question: Question, reply: Reply, but_for: tuple[Cause, ...] = ()) -> Asked:
+def localize_reply(question: Question, reply: Reply, but_for: tuple[Cause, ...] = ()) -> Asked:
     """Turn a reply into its stored form, with finished sentences in every language."""
     return Asked(
         kind=question.kind,
-        slots=slots_of(question),
+        slots=format_slots(question),
         question=as_sentence(reply.question, "question"),
         value=reply.value,
         answer=as_sentence(reply.answer),

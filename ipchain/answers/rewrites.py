@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ipchain.answers.model import Reply, Statement
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.interop.certificate import OTHER_LEDGER
-from ipchain.metrics.witness import Miss
+from ipchain.metrics.witness import WitnessMiss
 from ipchain.names import Micros
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Step, Verify
@@ -27,7 +27,7 @@ class _Detection(NamedTuple):
     step_id: str
 
 
-def of_rewrite(run: RunFacts) -> Statement | None:
+def describe_rewrite(run: RunFacts) -> Statement | None:
     """Describe when the offices of one ledger rolled back final entries, and which.
 
     Return None if they did not, or if the ledger was refounded: a refounding reports its own losses.
@@ -36,27 +36,27 @@ def of_rewrite(run: RunFacts) -> Statement | None:
         return None
 
     rewrite_us = min(run.taken_back.values())
-    lost_steps = [step for step in run.steps.values() if step.right and taken_back_at(run, step) is not None]
+    lost_steps = [step for step in run.steps.values() if step.right and find_rollback_time(run, step) is not None]
     summary = answer_clause("rewritten", at=round_duration(rewrite_us), count=len(run.taken_back))
     detail = answer_clause("rewritten-acts", acts=join_with_and(map(run.names.act, lost_steps))) if lost_steps else None
     return Statement("break", summary, detail, "BlockCommitted and OfficeStarted of all offices", at_us=rewrite_us)
 
 
-def taken_back_at(run: RunFacts, step: Step) -> int | None:
+def find_rollback_time(run: RunFacts, step: Step) -> int | None:
     """Find the time since which no office has the step's entry. Return None if one has it, or there never was one."""
     request = run.requests.get(step.id)
     if request is None or request.entry is None:
         return None
-    return run.ledger_of(step).taken_back.get(request.entry.entry)
+    return run.find_ledger(step).taken_back.get(request.entry.entry)
 
 
-def certified_against(run: RunFacts, step: Step) -> str | None:
+def find_missing_certified_block(run: RunFacts, step: Step) -> str | None:
     """Find the block that the certificate of a `verify` step proves, and that the verifying office's ledger lacks.
 
     The trace says `invalid` if the office has another block at that height, and `valid` if its ledger is shorter.
     Return None for other steps, and if the certificate is no such evidence.
     """
-    ledger = run.ledger_of(step)
+    ledger = run.find_ledger(step)
     result = run.results[step.id]
     has_other_block = result.reason == OTHER_LEDGER
     if not isinstance(step.act, Verify):
@@ -82,7 +82,7 @@ def certified_against(run: RunFacts, step: Step) -> str | None:
     return block if was_rolled_back else None
 
 
-def noticed(run: RunFacts, question: Question) -> Reply:
+def answer_noticed(run: RunFacts, question: Question) -> Reply:
     """Answer whether anybody notices that a step's entry was rolled back, and when.
 
     The value is who notices first, "witness" or "certificate". If nobody does, it is "no", or "stands" while an office
@@ -90,7 +90,7 @@ def noticed(run: RunFacts, question: Question) -> Reply:
     """
     step = run.steps[question.of]
     request = run.requests.get(question.of)
-    ledger = run.ledger_of(step)
+    ledger = run.find_ledger(step)
     question_text = question_clause("noticed", act=run.names.act(step))
     if request is None or request.entry is None or request.entry.entry not in ledger.history.block_of:
         if step.verb != "vote" and run.outcome(step.id) in {"", "refused"}:
@@ -98,7 +98,7 @@ def noticed(run: RunFacts, question: Question) -> Reply:
         # Ballots, and steps that cross a link, have no single entry on this ledger.
         return Reply(question_text, "unknown", question_clause("unknown"), (), (step.id,))
 
-    rollback_us = taken_back_at(run, step)
+    rollback_us = find_rollback_time(run, step)
     own_block = ledger.history.block_of[request.entry.entry]
     blocks = {own_block, *(block for block, time_us in ledger.history.taken_back.items() if time_us == rollback_us)}
     detections = _list_detections(run, step, blocks)
@@ -122,7 +122,7 @@ def noticed(run: RunFacts, question: Question) -> Reply:
 
 def _list_detections(run: RunFacts, step: Step, blocks: set[str]) -> list[_Detection]:
     """List, by time, the witness's first alarm about these blocks and each verification that found one missing."""
-    ledger = run.ledger_of(step)
+    ledger = run.find_ledger(step)
     detections = []
 
     first_miss = next((miss for block, miss in ledger.history.missed.items() if block in blocks), None)
@@ -130,7 +130,7 @@ def _list_detections(run: RunFacts, step: Step, blocks: set[str]) -> list[_Detec
         detections.append(_Detection(first_miss.at, "witness", _describe_alarm(run, first_miss), step.id))
 
     for candidate in ledger.steps.values():
-        if candidate.verb == "verify" and certified_against(run, candidate) in blocks:
+        if candidate.verb == "verify" and find_missing_certified_block(run, candidate) in blocks:
             time_us = run.results[candidate.id].decided_us or 0
             office_name = run.names.office(candidate.office)
             description = question_clause("certificate-missed", at=round_duration(time_us), office=office_name)
@@ -139,7 +139,7 @@ def _list_detections(run: RunFacts, step: Step, blocks: set[str]) -> list[_Detec
     return sorted(detections, key=lambda detection: detection.time_us)
 
 
-def witness_remarks(run: RunFacts) -> Iterator[Sentence]:
+def list_witness_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Describe the outside witness of one ledger, and its first alarm."""
     witness = run.scenario.witness
     if not witness:
@@ -151,7 +151,7 @@ def witness_remarks(run: RunFacts) -> Iterator[Sentence]:
         yield _describe_alarm(run, first_miss)
 
 
-def _describe_alarm(run: RunFacts, miss: Miss) -> Sentence:
+def _describe_alarm(run: RunFacts, miss: WitnessMiss) -> Sentence:
     return question_clause("witness-missed", at=round_duration(miss.at), office=run.names.office(miss.office))
 
 

@@ -2,13 +2,19 @@
 
 from collections.abc import Iterator
 
-from ipchain.answers.deposits import of_deposit
-from ipchain.answers.faults import asked_while
-from ipchain.answers.grounds import ground_of, grounds_at, grounds_of, is_period, why
+from ipchain.answers.deposits import describe_deposit
+from ipchain.answers.faults import name_step_with_fault
+from ipchain.answers.grounds import (
+    describe_grounds,
+    explain_refusal,
+    find_grounds_by_office,
+    find_refusal_grounds,
+    is_time_limit,
+)
 from ipchain.answers.model import Statement
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.metrics.priority import PriorityClaim
 from ipchain.names import OfficeId
 from ipchain.rights.actions import Answer, decode_action
@@ -16,7 +22,14 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.right import Right
 from ipchain.scenario.sections.steps import Disclose, Extend, Step
-from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, join_with_and, legal_clause, reason
+from ipchain.sentences.clauses import (
+    answer_clause,
+    describe_reason_code,
+    format_date,
+    join_clauses,
+    join_with_and,
+    legal_clause,
+)
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EntryExecuted, LifeShown
 
@@ -29,7 +42,7 @@ def has_ended(state: str) -> bool:
 # ---- refusals --------------------------------------------------------------------------------------
 
 
-def of_late_refusals(run: RunFacts, step: Step) -> Sentence | None:
+def describe_late_refusals(run: RunFacts, step: Step) -> Sentence | None:
     """Name the offices that refused an extension after their time limit, and cite the limit. None if there are none."""
     late_offices = [
         entry.register for entry in _find_designation_answers(run, step) if entry.reason == "refusal-too-late"
@@ -43,8 +56,8 @@ def of_late_refusals(run: RunFacts, step: Step) -> Sentence | None:
         offices=run.names.offices(late_offices),
         count=len(late_offices),
     )
-    grounds = grounds_of(run, step).get(late_offices[0])
-    rule = None if grounds is None else ground_of(run, grounds)
+    grounds = find_grounds_by_office(run, step).get(late_offices[0])
+    rule = None if grounds is None else describe_grounds(run, grounds)
     return join_clauses((clause, rule))
 
 
@@ -63,7 +76,7 @@ def _find_designation_answers(run: RunFacts, step: Step) -> Iterator[EntryExecut
 
 def _read_refusal_code(answer: EntryExecuted) -> str:
     """Read why an office declined a designation."""
-    transaction = transaction_of(answer.body)
+    transaction = decode_transaction(answer.body)
     act = decode_action(transaction.kind, transaction.payload)
     if answer.reason:
         return answer.reason
@@ -72,7 +85,7 @@ def _read_refusal_code(answer: EntryExecuted) -> str:
     return "earlier-mark"  # nothing else turns an acceptance into a refusal
 
 
-def refusers(run: RunFacts, step: Step) -> dict[OfficeId, str]:
+def find_refusing_offices(run: RunFacts, step: Step) -> dict[OfficeId, str]:
     """Map each office that refused a step, or its own designation in an extension, to the code of its reason."""
     result = run.results[step.id]
     codes_from_other_ledgers = {
@@ -95,36 +108,38 @@ def refusers(run: RunFacts, step: Step) -> dict[OfficeId, str]:
     return {}
 
 
-def refusal(run: RunFacts, step: Step) -> Sentence:
+def describe_refusal(run: RunFacts, step: Step) -> Sentence:
     """Describe who refused a step, in whole or in part, and why."""
-    act = asked_while(run, step.id)
-    code_by_office = refusers(run, step)
+    act = name_step_with_fault(run, step.id)
+    code_by_office = find_refusing_offices(run, step)
     if not code_by_office:
-        return answer_clause("step-refused", act=act, reason=reason(run.results[step.id].reason, step.verb))
+        return answer_clause(
+            "step-refused", act=act, reason=describe_reason_code(run.results[step.id].reason, step.verb)
+        )
 
     office_names = []
     reason_by_code = {}
     for office, code in code_by_office.items():
         office_names.append(run.names.marked(office, unverified=refusal_is_unverified(run, step, office, code)))
-        reason_by_code[code] = why(code, step.verb, grounds_at(run, step, office, code))
+        reason_by_code[code] = explain_refusal(code, step.verb, find_refusal_grounds(run, step, office, code))
 
     reasons = join_clauses(reason_by_code.values())
     return answer_clause("step-refused-at", act=act, offices=join_with_and(office_names), reason=reasons)
 
 
-def grounds_of_refusal(run: RunFacts, step: Step) -> Iterator[Sentence]:
+def describe_refusal_grounds(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Cite the rule under which each office refused a step, in whole or in part."""
     if run.outcome(step.id) not in {"refused", "partly"}:
         return
-    for office, code in refusers(run, step).items():
-        if grounds := grounds_at(run, step, office, code):
-            yield ground_of(run, grounds, is_of_act=is_period(grounds, code))
+    for office, code in find_refusing_offices(run, step).items():
+        if grounds := find_refusal_grounds(run, step, office, code):
+            yield describe_grounds(run, grounds, is_of_act=is_time_limit(grounds, code))
 
 
 # ---- priority and opposition -----------------------------------------------------------------------
 
 
-def days_of_claim(run: RunFacts, claim: PriorityClaim) -> Sentence:
+def describe_priority_dates(run: RunFacts, claim: PriorityClaim) -> Sentence:
     """Give the last day for a priority claim, the day it was submitted, and the day that the ledger gives it."""
     days = {
         "last": format_date(claim.last_day),
@@ -134,25 +149,25 @@ def days_of_claim(run: RunFacts, claim: PriorityClaim) -> Sentence:
     return legal_clause("law-priority", right=run.names.right(claim.right), **days)
 
 
-def why_lost(run: RunFacts, right: Right) -> Sentence | None:
+def explain_lost_priority(run: RunFacts, right: Right) -> Sentence | None:
     """Explain why a filing's priority claim failed. Return None if it did not, or if its dates already explain it."""
     failure_code = right.basis.lost if right.basis else ""
     is_late = any(claim.right == right.id and not claim.taken for claim in run.claims)
     if not failure_code or is_late:
         return None
-    return legal_clause("priority-failed", right=run.names.right(right.id), reason=reason(failure_code))
+    return legal_clause("priority-failed", right=run.names.right(right.id), reason=describe_reason_code(failure_code))
 
 
-def lives(run: RunFacts, right: str) -> list[LifeShown]:
+def list_territorial_lives(run: RunFacts, right: str) -> list[LifeShown]:
     """List the right's life cycle in each register. Include the International Bureau's only if there is no other."""
     all_lives = run.law.lives(right)
     return [life for life in all_lives if life.office != INTERNATIONAL_BUREAU] or all_lives
 
 
-def when_opposed(run: RunFacts, right: str) -> Sentence:
+def describe_opposition_modes(run: RunFacts, right: str) -> Sentence:
     """Describe which offices allow opposition before registration, which after it, and which not at all."""
     names_by_mode: dict[str, list[Sentence]] = {}
-    for life in lives(run, right):
+    for life in list_territorial_lives(run, right):
         office_name = run.names.marked(life.office, unverified=life.confidence == "unverified")
         names_by_mode.setdefault(life.mode, []).append(office_name)
 
@@ -167,13 +182,13 @@ def when_opposed(run: RunFacts, right: str) -> Sentence:
 # ---- confidential texts and identical marks --------------------------------------------------------
 
 
-def of_secret(run: RunFacts, step: Step) -> Statement | None:
+def describe_confidentiality(run: RunFacts, step: Step) -> Statement | None:
     """Describe who holds an entry with a confidential text, who can read the text, and to whom it was disclosed.
 
     Return None if no office tried to read it.
     """
     if step.is_deposit:
-        return of_deposit(run, step)
+        return describe_deposit(run, step)
     attempts = run.tried.get(step.id)
     if not attempts:
         return None
@@ -202,7 +217,7 @@ def _describe_disclosures(run: RunFacts, confidential_step: Step) -> Iterator[Se
             yield answer_clause("secret-shown", office=office_name, offices=run.names.offices(act.to))
 
 
-def identical_marks(run: RunFacts) -> Iterator[Sentence]:
+def describe_identical_marks(run: RunFacts) -> Iterator[Sentence]:
     """Yield a clause for each office where two owners hold marks with the same words and a class in common."""
     for office in run.profiles:
         pairs = [pair for pair in run.identical_marks if pair.office == office]

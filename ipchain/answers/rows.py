@@ -12,27 +12,27 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.answers.following import registry_lines
+from ipchain.answers.following import describe_registry_steps
 from ipchain.answers.model import Tone
-from ipchain.answers.replays import days_handed_in
-from ipchain.answers.short import heading
-from ipchain.answers.steps import line_of
-from ipchain.answers.suspects import steps_on_subject
+from ipchain.answers.replays import find_submission_days
+from ipchain.answers.short import format_heading
+from ipchain.answers.steps import describe_step
+from ipchain.answers.suspects import find_related_steps
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import SECOND, Micros
-from ipchain.scenario.changes import with_dependants
-from ipchain.scenario.completing.captions import fault_caption, step_caption
-from ipchain.scenario.completing.change_names import row_names
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.completing.captions import format_fault_caption, format_step_caption
+from ipchain.scenario.completing.change_names import build_event_describer
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.completing.run_names import RunNames
-from ipchain.scenario.completing.setting_names import settings_of
+from ipchain.scenario.completing.setting_names import describe_changed_settings
+from ipchain.scenario.dependencies import include_dependants
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.steps import Step
-from ipchain.scenario.settings import Path
-from ipchain.scenario.switches import row_ids, row_paths, written_faults
+from ipchain.scenario.settings import KeyPath
+from ipchain.scenario.switches import list_switchable_ids, list_written_faults, locate_switchable_items
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import as_sentence, format_date, join_clauses, make_literal_clause, reason
+from ipchain.sentences.clauses import as_sentence, describe_reason_code, format_date, join_clauses, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Section, Sentence
@@ -45,7 +45,7 @@ _RULE_CLAUSE_KEYS: Final = frozenset({"rule", "first-day", "last-day", "right-la
 """Clauses that cite a rule. A row says only what happened; the rule is shown under "Because"."""
 _SUCCESS_OUTCOMES: Final = frozenset({"final", "jumped", "issued", "accepted", "upgraded", "restarted"})
 
-Kind = Literal["setting", "step", "fault", "load"]
+RowKind = Literal["setting", "step", "fault", "load"]
 _SwitchState = Literal["on", "off", "with"]
 
 
@@ -53,8 +53,8 @@ class Row(Struct, frozen=True, kw_only=True, rename="camel"):
     """One setting, step, fault or load. `said` is its caption, and `name` a noun phrase for it."""
 
     switch: str
-    kind: Kind
-    path: Path = ()
+    kind: RowKind
+    path: KeyPath = ()
     """Its position in the scenario file; empty if it comes from a file that this one extends."""
     number: int = 0
     said: LocalizedText
@@ -74,24 +74,24 @@ class Row(Struct, frozen=True, kw_only=True, rename="camel"):
     """True if it concerns the subject of the first question."""
 
 
-def written_rows(scenario: Scenario) -> tuple[Row, ...]:
+def list_rows_without_run(scenario: Scenario) -> tuple[Row, ...]:
     """List the rows without times or outcomes, as for a comparison, which has no single run."""
-    paths = row_paths(scenario)
+    paths = locate_switchable_items(scenario)
     return (*_build_setting_rows(scenario, paths), *_sort_by_time(scenario, _build_event_rows(scenario, paths), {}))
 
 
-def rows_of(run: RunFacts, scenario: Scenario | None = None, *, with_paths: bool = True) -> tuple[Row, ...]:
+def list_rows_of_run(run: RunFacts, scenario: Scenario | None = None, *, with_paths: bool = True) -> tuple[Row, ...]:
     """List the rows with their times and outcomes in this run.
 
     `scenario` is the run's scenario before its random faults were drawn. `with_paths` costs another parse of the file.
     """
     scenario = scenario or run.scenario
-    paths = row_paths(scenario) if with_paths else {}
+    paths = locate_switchable_items(scenario) if with_paths else {}
     start_times = _find_start_times(run, scenario)
-    days = {name: run.calendar.on(time_us) for name, time_us in start_times.items()} | days_handed_in(run)
-    registry_outcomes = dict(registry_lines(run)) if run.parts else {}
-    first_question = questions_of(run.scenario)[0]
-    subject_step_ids = {step.id for step in steps_on_subject(run, first_question)}
+    days = {name: run.calendar.on(time_us) for name, time_us in start_times.items()} | find_submission_days(run)
+    registry_outcomes = dict(describe_registry_steps(run)) if run.parts else {}
+    first_question = list_questions(run.scenario)[0]
+    subject_step_ids = {step.id for step in find_related_steps(run, first_question)}
 
     is_single_day = run.day == scenario.calendar
     # A date shows its year only where that changes. In a run that spans years, the first date shows it too.
@@ -118,7 +118,7 @@ def rows_of(run: RunFacts, scenario: Scenario | None = None, *, with_paths: bool
             previous_year = day.year
 
         if step is not None:
-            description, tone = registry_outcomes.get(name) or line_of(run, step)
+            description, tone = registry_outcomes.get(name) or describe_step(run, step)
             outcome = _format_outcome(run, step, description, days.get(name), is_done=tone == "done")
             row = replace(row, outcome=outcome, tone=tone)
         rows.append(row)
@@ -135,11 +135,13 @@ def _find_start_times(run: RunFacts, scenario: Scenario) -> dict[str, Micros]:
     return start_times
 
 
-def with_reasons(description: LocalizedText) -> LocalizedText:
+def expand_reason_codes(description: LocalizedText) -> LocalizedText:
     """Replace each reason code in the description of a step's outcome by that reason's text."""
 
     def expand_codes(language: Language) -> str:
-        return _REASON_CODE.sub(lambda match: reason(match[0]).text(language), description.in_language(language))
+        return _REASON_CODE.sub(
+            lambda match: describe_reason_code(match[0]).text(language), description.in_language(language)
+        )
 
     return in_every_language(expand_codes)
 
@@ -166,8 +168,8 @@ def _format_outcome(
         if says_nothing_else:
             return None
 
-    text = with_reasons(join_clauses(clauses).stored())
-    return heading(make_literal_clause(text))
+    text = expand_reason_codes(join_clauses(clauses).stored())
+    return format_heading(make_literal_clause(text))
 
 
 def _flatten_without_rules(sentence: Sentence) -> Iterator[Sentence]:
@@ -180,11 +182,11 @@ def _flatten_without_rules(sentence: Sentence) -> Iterator[Sentence]:
         yield sentence
 
 
-def _build_setting_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
-    question = questions_of(scenario)[0]
+def _build_setting_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Iterator[Row]:
+    question = list_questions(scenario)[0]
     but_for_names = {change.partition("=")[0].strip() for change in question.but_for}
 
-    for setting, caption, noun in settings_of(scenario):
+    for setting, caption, noun in describe_changed_settings(scenario):
         is_off = setting.name in scenario.switched_off
         off_with = setting.needs if setting.needs in scenario.switched_off else ""
         state: _SwitchState
@@ -209,16 +211,16 @@ def _build_setting_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterat
         )
 
 
-def _build_event_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
+def _build_event_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Iterator[Row]:
     """Build the rows of steps, faults and loads, including those switched off, but not those a comparison varies."""
     full_scenario = scenario.written or scenario
     names = RunNames(full_scenario)
-    active_ids = set(row_ids(scenario))
-    get_noun = row_names(full_scenario, names)
+    active_ids = set(list_switchable_ids(scenario))
+    get_noun = build_event_describer(full_scenario, names)
     switch_by_dependant = {
         dependant: switch
         for switch in reversed(scenario.switched_off)
-        for dependant in with_dependants(full_scenario, [switch])
+        for dependant in include_dependants(full_scenario, [switch])
     }
 
     def find_state(name: str) -> tuple[_SwitchState, str]:
@@ -228,7 +230,7 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator
             return "off", ""
         return "with", switch_by_dependant.get(name, scenario.switched_off[0])
 
-    def build_row(name: str, kind: Kind, caption: LocalizedText | None, number: int = 0) -> Row:
+    def build_row(name: str, kind: RowKind, caption: LocalizedText | None, number: int = 0) -> Row:
         noun = get_noun(name)
         state, off_with = find_state(name)
         return Row(
@@ -236,7 +238,7 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator
             kind=kind,
             path=paths.get(name, ()),
             number=number,
-            said=caption or heading(noun),
+            said=caption or format_heading(noun),
             name=noun.stored(),
             state=state,
             off_with=off_with,
@@ -248,12 +250,12 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator
 
     if "steps" not in varied_keys:
         for number, step in enumerate(full_scenario.steps, 1):
-            generated_caption = names.written(partial(step_caption, step.verb, step.act, readers=step.readers))
+            generated_caption = names.written(partial(format_step_caption, step.verb, step.act, readers=step.readers))
             yield build_row(step.id, "step", _choose_caption(step.say, generated_caption), number)
 
     if "faults" not in varied_keys:
-        for fault in written_faults(full_scenario):
-            generated_caption = names.written(partial(fault_caption, fault))
+        for fault in list_written_faults(full_scenario):
+            generated_caption = names.written(partial(format_fault_caption, fault))
             yield build_row(fault.id, "fault", _choose_caption(fault.say, generated_caption))
         for random_faults in full_scenario.chaos:
             yield build_row(random_faults.id, "fault", None)
@@ -261,7 +263,7 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator
     if "load" not in varied_keys:
         for load in full_scenario.load:
             offices = names.offices(load.at_offices)
-            yield build_row(load.id, "load", heading(_say("load", kind=load.kind.value, offices=offices)))
+            yield build_row(load.id, "load", format_heading(_say("load", kind=load.kind.value, offices=offices)))
 
 
 def _choose_caption(caption: str, generated_caption: LocalizedText) -> LocalizedText:

@@ -10,17 +10,17 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from ipchain.answers.failures import breaks
-from ipchain.answers.faults import asked_while, went_on
+from ipchain.answers.failures import find_violated_guarantees
+from ipchain.answers.faults import describe_progress_since, name_step_with_fault
 from ipchain.answers.model import Statement
 from ipchain.checkers.governance.settings import SettingsByBlock
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.ledger.transaction import endorsements_of, transaction_of
+from ipchain.ledger.transaction import decode_transaction, get_endorsements
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.endorsements import NOT_ENDORSED, REFOUND
-from ipchain.office.state import act_named
-from ipchain.scenario.completing.guarantees import endorsed_acts
+from ipchain.office.state import find_endorsable_act
+from ipchain.scenario.completing.guarantees import find_acts_needing_endorsement
 from ipchain.scenario.sections.steps import Refound, Step, UpgradeOffice
 from ipchain.sentences.clauses import (
     answer_clause,
@@ -30,7 +30,7 @@ from ipchain.sentences.clauses import (
     make_literal_clause,
     round_duration,
 )
-from ipchain.sentences.reasons import OF_REQUESTS
+from ipchain.sentences.reasons import REQUEST_REASONS
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, DecisionEnacted, MotionOpened, OfficeUpgraded, Refounded, SchemaUnread
 
@@ -38,38 +38,38 @@ _STANDSTILL_US: Final = 5 * SECOND
 """A request that waits this long without any new block shows that the ledger has stalled."""
 
 
-def of_settings(run: RunFacts) -> Iterator[Statement]:
+def list_setting_statements(run: RunFacts) -> Iterator[Statement]:
     """Yield the run's statements on settings, the most significant first."""
     refoundings = [step for step in run.scenario.steps if isinstance(step.act, Refound) and run.outcome(step.id)]
     refoundings.sort(key=lambda step: run.outcome(step.id) != "final")
-    yield from filter(None, (of_setting(run, step) for step in refoundings))
-    yield from filter(None, map(of_late_offices, _list_ledgers(run)))
+    yield from filter(None, (describe_setting_step(run, step) for step in refoundings))
+    yield from filter(None, map(describe_late_upgrades, _list_ledgers(run)))
     yield from filter(None, (_describe_missing_endorsements(run, step) for step in run.scenario.steps))
 
 
-def of_setting(run: RunFacts, step: Step) -> Statement | None:
+def describe_setting_step(run: RunFacts, step: Step) -> Statement | None:
     """Describe a `refound`, an `upgrade`, or an act that lacked endorsements. Return None for other steps."""
     if isinstance(step.act, UpgradeOffice):
-        return of_late_offices(run.ledger_of(step))
+        return describe_late_upgrades(run.find_ledger(step))
     if not isinstance(step.act, Refound):
         return _describe_missing_endorsements(run, step)
 
     result = run.results[step.id]
     if result.outcome == "refused":
-        reason = as_clause(OF_REQUESTS(result.reason))
+        reason = as_clause(REQUEST_REASONS(result.reason))
         summary = answer_clause("refound-refused", offices=run.names.offices(step.act.members), reason=reason)
         return Statement("motion", summary, None, f"StepDecided {step.id}", step.id, result.decided_us)
     return _describe_refounding(run, step.id) if step.id in run.held.refoundings else None
 
 
-def setting_remarks(run: RunFacts) -> Iterator[Sentence]:
+def list_setting_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Yield the remarks on settings that are shown whatever the question.
 
     They cover each refounding and its losses, offices that upgraded late, and acts overtaken by new settings.
     """
     for ledger in _list_ledgers(run):
         refoundings = (_describe_refounding(ledger, step_id) for step_id in ledger.held.refoundings)
-        for statement in filter(None, (*refoundings, of_late_offices(ledger))):
+        for statement in filter(None, (*refoundings, describe_late_upgrades(ledger))):
             yield from filter(None, (statement.first, statement.more))
 
         # After a standstill, the statement above does not say what each office missed.
@@ -83,7 +83,7 @@ def setting_remarks(run: RunFacts) -> Iterator[Sentence]:
             yield refusal.first
 
 
-def with_its_cause(run: RunFacts, failure: Statement) -> Statement:
+def add_cause_to_failure(run: RunFacts, failure: Statement) -> Statement:
     """Add to a failure of the register the refounding, late upgrade or missing endorsement that explains it."""
     failure_us = failure.at_us or 0
     earlier_refoundings = [refounding for time_us, refounding in run.held.refoundings.values() if time_us <= failure_us]
@@ -92,13 +92,13 @@ def with_its_cause(run: RunFacts, failure: Statement) -> Statement:
         return replace(failure, first=join_clauses((failure.first, cause)))
 
     if failure.topic == "break" and run.lost:
-        broken_guarantees = {guarantee for guarantee, _ in breaks(run)}
+        broken_guarantees = {guarantee for guarantee, _ in find_violated_guarantees(run)}
         if broken_guarantees == {"nothing-lost"}:
             refounding_step_id = next(iter(run.lost.values()))
             return replace(_describe_refounding(run, refounding_step_id), topic="break")
 
     if failure.topic == "stall":
-        for statement in of_settings(run):
+        for statement in list_setting_statements(run):
             if statement.topic != "right":
                 return replace(failure, more=join_clauses((failure.more, statement.first)))
         if requirement := next(_describe_pending_endorsements(run), None):
@@ -175,7 +175,7 @@ def _list_schema_stops(run: RunFacts) -> list[_SchemaStop]:
     return list(stops.values())
 
 
-def of_late_offices(run: RunFacts) -> Statement | None:
+def describe_late_upgrades(run: RunFacts) -> Statement | None:
     """Describe the offices that stopped at a schema they could not read, or the standstill that this caused.
 
     Return None if no office stopped.
@@ -261,7 +261,7 @@ def _describe_catch_up(run: RunFacts, stops: list[_SchemaStop]) -> Sentence:
     longest_us = max(catch_up_durations)
     if longest_us > 0:
         return answer_clause("late-caught-up", time=round_duration(longest_us, up=True))
-    return went_on(run, stops[0].since_us)
+    return describe_progress_since(run, stops[0].since_us)
 
 
 # ---- endorsements ---------------------------------------------------------------------------------
@@ -277,15 +277,15 @@ def _describe_missing_endorsements(run: RunFacts, step: Step) -> Statement | Non
     if entry is None:
         return None
 
-    settings = _rebuild_settings(run.ledger_of(step), entry.office, entry.height)
-    transaction = transaction_of(entry.body)
-    act = act_named(transaction.kind, transaction.payload)
-    signature_count = 1 + len(endorsements_of(transaction))
+    settings = _rebuild_settings(run.find_ledger(step), entry.office, entry.height)
+    transaction = decode_transaction(entry.body)
+    act = find_endorsable_act(transaction.kind, transaction.payload)
+    signature_count = 1 + len(get_endorsements(transaction))
     required_count, rule_height = settings.signatures(act, entry.height)
     previously_required_count, _ = settings.signatures(act, rule_height - 1)
     met_only_previous_rule = previously_required_count <= signature_count < required_count
 
-    facts = {"act": asked_while(run, step.id), "signed": signature_count, "needed": required_count}
+    facts = {"act": name_step_with_fault(run, step.id), "signed": signature_count, "needed": required_count}
     detail = None
     if rule_height and met_only_previous_rule and not step.by_thief:
         summary = answer_clause("endorsed-too-early", **facts)
@@ -302,7 +302,7 @@ def _describe_missing_endorsements(run: RunFacts, step: Step) -> Statement | Non
 
 def _describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
     """Yield, for each undecided step that needs endorsements, how many offices must sign it."""
-    endorsed_verbs = endorsed_acts(run.scenario)
+    endorsed_verbs = find_acts_needing_endorsement(run.scenario)
     for step in run.scenario.steps:
         if step.verb not in endorsed_verbs:
             continue
@@ -310,7 +310,7 @@ def _describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
         if request is None or request.decided_us is not None:
             continue
 
-        ledger = run.ledger_of(step)
+        ledger = run.find_ledger(step)
         next_height = 1 + max((block.height for _, block in ledger.events(BlockCommitted)), default=0)
         settings = _rebuild_settings(ledger, request.office, next_height)
         required_count, _ = settings.signatures(step.verb, next_height)

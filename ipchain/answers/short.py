@@ -3,7 +3,7 @@
 import re
 from typing import Final, NamedTuple
 
-from ipchain.sentences.catalogue import ENGLISH, Language, template
+from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_clauses, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
@@ -15,20 +15,20 @@ _PARTIAL_ANSWER_KEYS: Final = frozenset({"for-classes", "at-offices"})
 """Clauses that cover only some classes or offices of a right, and so cannot stand alone as a headline."""
 
 
-class Short(NamedTuple):
+class ShortAnswer(NamedTuple):
     """`answer` is the headline, without a full stop. `reason` is a sentence, or None if there is no more to say."""
 
     answer: LocalizedText
     reason: LocalizedText | None
 
 
-def short_of(answer: Sentence) -> Short:
+def shorten_answer(answer: Sentence) -> ShortAnswer:
     """Split the `answer` of a `Reply` into its headline and the rest."""
     headline, *rest = _split(answer)
-    return Short(heading(headline), as_sentence(join_clauses(rest)) if rest else None)
+    return ShortAnswer(format_heading(headline), as_sentence(join_clauses(rest)) if rest else None)
 
 
-def heading(clause: Sentence) -> LocalizedText:
+def format_heading(clause: Sentence) -> LocalizedText:
     """Format a clause as a heading: capitalised, and without a full stop."""
     sentence = as_sentence(clause)
     return in_every_language(lambda language: _FULL_STOP.sub("", sentence.in_language(language)))
@@ -57,7 +57,7 @@ def _split(answer: Sentence) -> tuple[Sentence, ...]:
         return (answer,)
     if answer.key in _short_clause:
         return _short_clause(answer.key, **facts), _short_clause(f"{answer.key}-rest", **facts)
-    if _COLON.search(template(ENGLISH, answer.section, answer.key)):
+    if _COLON.search(get_template(ENGLISH, answer.section, answer.key)):
         return _split_at_colon(answer)
     return (answer,)
 

@@ -5,8 +5,8 @@
 
 from collections.abc import Iterator
 
-from ipchain.answers.grounds import grounds_of, rule_of
-from ipchain.answers.states import consent_lacking, has_fallen
+from ipchain.answers.grounds import describe_rule, find_grounds_by_office
+from ipchain.answers.states import describe_missing_consent, has_fallen
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.run_law import Change
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -17,7 +17,7 @@ from ipchain.sentences.sentence import Sentence
 
 def describe_side_effects(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Describe what a step's entry did besides what it asked for. For a refused step, say whose consent is missing."""
-    if missing_consent := consent_lacking(run, step):
+    if missing_consent := describe_missing_consent(run, step):
         yield missing_consent
 
     offices = list(run.files)
@@ -57,8 +57,8 @@ def _describe_lost_priority(run: RunFacts, step: Step, change: Change) -> Iterat
         ranks_from = right.ranks_from(right.parts[0])
         yield legal_clause("line-priority-lost", code=reason, day=format_date(ranks_from))
 
-    for grounds in grounds_of(run, step).values():
-        yield rule_of(grounds, reason)
+    for grounds in find_grounds_by_office(run, step).values():
+        yield describe_rule(grounds, reason)
 
 
 def _describe_lost_classes(run: RunFacts, change: Change) -> Iterator[Sentence]:

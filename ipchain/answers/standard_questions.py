@@ -8,15 +8,15 @@ from typing import Final
 from msgspec.structs import asdict
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.rights.acts import kind_of
-from ipchain.scenario.changes import steps_named_by
-from ipchain.scenario.checking.questions import checked_guarantees
-from ipchain.scenario.completing.guarantees import ON_STRIKES
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.rights.acts import get_act_kind
+from ipchain.scenario.checking.questions import list_checked_guarantees
+from ipchain.scenario.completing.guarantees import FAULTS_STRIKE
+from ipchain.scenario.dependencies import list_referenced_steps
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.questions import Question, QuestionKind
-from ipchain.scenario.sections.steps import ENTERS_NOTHING, Step
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Step
 
-ON_RIGHTS: Final[tuple[QuestionKind, ...]] = ("owner", "status", "ranks_from")
+QUESTION_KINDS_ON_RIGHTS: Final[tuple[QuestionKind, ...]] = ("owner", "status", "ranks_from")
 
 _GENERATED_ID: Final = re.compile(r"step-\d+(-x)*(-part-\d+)?")
 """An id derived from the step's position. A stored scenario spells out every id, so only this form gives it away."""
@@ -24,26 +24,28 @@ _DERIVED_FIELDS: Final = frozenset({"awaits", "homes", "together"})
 """Fields of an act that the loader fills in from other steps."""
 
 
-def standard_questions(run: RunFacts) -> Iterator[Question]:
+def list_standard_questions(run: RunFacts) -> Iterator[Question]:
     """Yield the questions that fit the run, whatever its scenario asks, the most important first."""
     steps = [step for step in run.scenario.steps if step.verb != "jump"]
-    rights = rights_of(run)
-    yield from (Question("always", guarantee=name) for name in checked_guarantees(run.scenario) if name != ON_STRIKES)
-    yield from (Question(kind, right=right) for kind in ON_RIGHTS for right in rights)
+    rights = list_named_rights(run)
+    yield from (
+        Question("always", guarantee=name) for name in list_checked_guarantees(run.scenario) if name != FAULTS_STRIKE
+    )
+    yield from (Question(kind, right=right) for kind in QUESTION_KINDS_ON_RIGHTS for right in rights)
 
     for right in run.law.rights:
         debtors = dict.fromkeys(party for account in run.law.accounts(right) for party in account.debtors)
         yield from (Question("owed", by=party, right=right) for party in debtors)
 
-    yield from (Question("legal_effect", of=step.id) for step in steps if kind_of(step.verb).has_legal_effect)
+    yield from (Question("legal_effect", of=step.id) for step in steps if get_act_kind(step.verb).has_legal_effect)
     yield from (Question("decision", proposal=step.id) for step in steps if step.verb == "propose")
     yield from (Question("outcome", step=step.id) for step in steps)
 
 
-def further_questions(run: RunFacts) -> Iterator[Question]:
+def list_further_questions(run: RunFacts) -> Iterator[Question]:
     """Yield one question on each subject that the standard questions leave out."""
     steps = run.scenario.steps
-    yield from (Question("settles", right=right) for right in rights_of(run))
+    yield from (Question("settles", right=right) for right in list_named_rights(run))
 
     deals = dict.fromkeys(step.deal for step in steps if step.deal)
     yield from (Question("outcome", deal=deal) for deal in deals)
@@ -51,21 +53,21 @@ def further_questions(run: RunFacts) -> Iterator[Question]:
     yield from (Question("power", proposal=step.id) for step in steps if step.verb == "propose")
 
     for step in steps:
-        makes_entry = step.verb not in {"jump", *ENTERS_NOTHING}
-        if makes_entry and (run.scenario.witness or run.ledger_of(step).taken_back):
+        makes_entry = step.verb not in {"jump", *VERBS_WITHOUT_ENTRY}
+        if makes_entry and (run.scenario.witness or run.find_ledger(step).taken_back):
             yield Question("noticed", of=step.id)
 
     measurements = (measurement for ledger in (run, *run.parts.values()) for measurement in ledger.result.measurements)
     metric_names = dict.fromkeys(measurement.name for measurement in measurements if measurement.samples)
-    yield from (Question("metric", name=name) for name in metric_names if name in ANY_METRIC)
+    yield from (Question("metric", name=name) for name in metric_names if name in ALL_METRICS)
 
 
-def rights_of(run: RunFacts) -> tuple[str, ...]:
+def list_named_rights(run: RunFacts) -> tuple[str, ...]:
     """List the rights that the scenario files, and the existing rights that it names. Divisions are not listed."""
     return tuple(dict.fromkeys((*run.names.filings, *run.names.held)))
 
 
-def same_steps(old_steps: Sequence[Step], new_steps: Sequence[Step]) -> dict[str, str]:
+def match_steps(old_steps: Sequence[Step], new_steps: Sequence[Step]) -> dict[str, str]:
     """Map the id of each old step that the new scenario also has to its new id.
 
     An id that the author wrote identifies a step as long as its verb and right are unchanged. Other steps are matched
@@ -98,7 +100,7 @@ def _build_content_keys(steps: Sequence[Step], matches: Mapping[str, str]) -> li
     """Build a key for each step from what it does, free of generated ids. An empty key pads each end of the list."""
     key_by_id: dict[str, str] = {}
     for step in steps:
-        referenced_keys = {step_id: key_by_id.get(step_id, step_id) for step_id in steps_named_by(step)}
+        referenced_keys = {step_id: key_by_id.get(step_id, step_id) for step_id in list_referenced_steps(step)}
         values = (value for field, value in asdict(step.act).items() if field not in _DERIVED_FIELDS)
         act = [referenced_keys.get(value, value) if isinstance(value, str) else value for value in values]
         key_by_id[step.id] = matches.get(step.id) or repr((step.verb, act, step.by_thief, step.ledger))

@@ -15,7 +15,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.link_changes import change_in
+from ipchain.governance.link_changes import parse_link_change
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
@@ -36,7 +36,7 @@ from ipchain.trace import (
     ProofRefused,
 )
 
-LONG_US: Final[Micros] = 10 * SECOND
+NOTABLE_WAIT_US: Final[Micros] = 10 * SECOND
 """A shorter wait on a link gets no remark."""
 
 _STOPPED: Final = "closed-two-stories"
@@ -46,7 +46,7 @@ Item = tuple[str, str | int]
 """What crosses a link: a packet or its answer, with the packet's digest, or a handover of signers, with its epoch."""
 
 
-def remarks_on_standstills(run: RunFacts) -> Iterator[Sentence]:
+def describe_link_stalls(run: RunFacts) -> Iterator[Sentence]:
     """Describe each direction of each link: its closures, its longest wait, and packets that clock skew made late."""
     for link in run.scenario.links:
         forward, backward = (_Direction(run, link, receiver) for receiver in link.between)
@@ -125,7 +125,7 @@ class _Direction:
         self._run = run
         self._link = link
         self._receiver = receiver
-        self._sender = link.peer_of(receiver)
+        self._sender = link.get_peer(receiver)
         self._sent_items: dict[Item, tuple[Micros, BorderEvent]] = {}
         self._receiver_events: list[tuple[Micros, BorderEvent]] = []
 
@@ -229,7 +229,7 @@ class _Direction:
 
         longest_wait = max(waits, key=lambda wait: wait.duration_us)
         for wait in (max(waits), longest_wait):
-            if wait.duration_us < LONG_US:
+            if wait.duration_us < NOTABLE_WAIT_US:
                 continue
             # Look for the cause at the end of the run if the item never arrived, else halfway through its wait.
             offset_us = wait.duration_us - 1 if wait.is_open else wait.duration_us // 2
@@ -301,7 +301,7 @@ class _Direction:
         """Say that too few of the signers whom the receiver trusts are left, or are up. Return None if enough are."""
         sender = self._find_ledger(self._sender)
         epoch = 0
-        signers = self._link.signers_of(sender)
+        signers = self._link.list_signers(sender)
         for event_at, event in self._receiver_events:
             if type(event) is MembersBelieved and event_at <= at:
                 epoch, signers = event.epoch, event.members
@@ -352,7 +352,7 @@ class _Direction:
         """Find the number of signatures that the receiver last set by a motion. Return 0 if it never did."""
         threshold = 0
         for decision in self._find_enacted_decisions(self._receiver, at):
-            change = change_in(decision.concerns)
+            change = parse_link_change(decision.concerns)
             if change and change.link == self._link.id and change.signatures:
                 threshold = change.signatures
         return threshold

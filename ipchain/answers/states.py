@@ -18,7 +18,7 @@ from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, 
 from ipchain.sentences.sentence import Sentence
 
 
-def parts_of(run: RunFacts, right_id: str, offices: Collection[str] = ()) -> list[RegisterPart]:
+def list_territorial_parts(run: RunFacts, right_id: str, offices: Collection[str] = ()) -> list[RegisterPart]:
     """List the right's parts at these offices or, if they hold none, at all offices but the International Bureau."""
     if right_id not in run.law.rights:
         return []
@@ -28,9 +28,9 @@ def parts_of(run: RunFacts, right_id: str, offices: Collection[str] = ()) -> lis
     return requested_parts or territorial_parts
 
 
-def fallen_parts(run: RunFacts, right_id: str) -> list[RegisterPart]:
+def list_fallen_parts(run: RunFacts, right_id: str) -> list[RegisterPart]:
     """List the right's designations that ended with its basis."""
-    return [part for part in parts_of(run, right_id) if has_fallen(run.law.rights[right_id], part)]
+    return [part for part in list_territorial_parts(run, right_id) if has_fallen(run.law.rights[right_id], part)]
 
 
 def has_fallen(right: Right, part: RegisterPart) -> bool:
@@ -39,7 +39,7 @@ def has_fallen(right: Right, part: RegisterPart) -> bool:
         return False
     cause = right.end(part).cause
     if cause is SURRENDER:
-        return part.stays[-1] == right.renunciation()
+        return part.stays[-1] == right.find_renunciation()
     return cause is DEPENDENCY
 
 
@@ -52,7 +52,7 @@ class _Status(NamedTuple):
     is_date_known: bool
 
 
-def state_of(run: RunFacts, right_id: str, parts: Collection[RegisterPart]) -> Sentence | None:
+def describe_right_state(run: RunFacts, right_id: str, parts: Collection[RegisterPart]) -> Sentence | None:
     """Describe the status of these parts, as in `AURORA is registered at EUIPO`. Return None if there are no parts.
 
     For a part that has ended, the clause gives the date, and says if the part fell with its basis.
@@ -73,7 +73,7 @@ def state_of(run: RunFacts, right_id: str, parts: Collection[RegisterPart]) -> S
             offices=join_with_and(office_names),
             day=format_date(status.since),
         )
-        clauses.append(at_the_latest(clause, is_known=status.is_date_known))
+        clauses.append(qualify_uncertain_end(clause, is_known=status.is_date_known))
     return join_clauses(clauses) if clauses else None
 
 
@@ -88,7 +88,7 @@ def _find_status(right: Right, part: RegisterPart, today: date) -> _Status:
     return _Status("state-since", state, right.for_part(part).ended_on(part), is_date_known)
 
 
-def at_the_latest(clause: Sentence, *, is_known: bool) -> Sentence:
+def qualify_uncertain_end(clause: Sentence, *, is_known: bool) -> Sentence:
     """Add "at the latest" to a clause that gives an end date, unless that date is known.
 
     A lapse whose date is unknown is reported on the day after the last day for payment.
@@ -96,7 +96,7 @@ def at_the_latest(clause: Sentence, *, is_known: bool) -> Sentence:
     return clause if is_known else answer_clause("at-the-latest", clause=clause)
 
 
-def licensees_of(run: RunFacts, right_id: str) -> Sentence:
+def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
     """Say who holds a licence that is in force."""
     licensees = [run.names.party(party) for party in run.law.licensees(right_id)]
     right_name = run.names.right(right_id)
@@ -105,7 +105,7 @@ def licensees_of(run: RunFacts, right_id: str) -> Sentence:
     return legal_clause("licensees", parties=join_with_and(licensees), number=len(licensees), right=right_name)
 
 
-def consent_lacking(run: RunFacts, step: Step) -> Sentence | None:
+def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:
     """Say who had to consent to a refused step and did not. Return None if no consent is known to be missing."""
     if not run.law.is_known:
         return None

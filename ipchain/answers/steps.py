@@ -7,22 +7,22 @@ from collections import Counter
 from collections.abc import Iterator
 
 from ipchain.answers import effects, queries, rewrites, rights
-from ipchain.answers.grounds import grounds_at, rule_of
+from ipchain.answers.grounds import describe_rule, find_refusal_grounds
 from ipchain.answers.model import Tone
 from ipchain.answers.side_effects import describe_side_effects
 from ipchain.answers.unverified import refusal_is_unverified
-from ipchain.answers.window import on_one_ledger
+from ipchain.answers.window import describe_single_ledger_outcome
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.requests import TAKES_EFFECT
-from ipchain.rights.acts import kind_of
-from ipchain.scenario.sections.load_shape import load_of
+from ipchain.rights.acts import get_act_kind
+from ipchain.scenario.sections.load_shape import parse_load_id
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import (
     answer_clause,
+    describe_reason_code,
     join_clauses,
     legal_clause,
     make_literal_clause,
-    reason,
     round_duration,
 )
 from ipchain.sentences.localized import LocalizedText
@@ -31,24 +31,24 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import Requested
 
 
-def line_of(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
+def describe_step(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Describe a step's outcome and its legal consequences. After a fork, say which ledgers have its entry instead."""
-    fork = run.ledger_of(step).split
+    fork = run.find_ledger(step).split
     if step.id in run.lost and fork is None:
         outcome, _ = _describe_outcome(run, step)
         return join_clauses((outcome, answer_clause("line-lost", step=run.lost[step.id]))), "doubt"
 
-    rolled_back_us = rewrites.taken_back_at(run, step)
+    rolled_back_us = rewrites.find_rollback_time(run, step)
     if rolled_back_us is not None and step.id not in run.lost:
         outcome, _ = _describe_outcome(run, step)
         return join_clauses((outcome, answer_clause("line-taken-back", at=round_duration(rolled_back_us)))), "doubt"
 
-    if rewrites.certified_against(run, step):
+    if rewrites.find_missing_certified_block(run, step):
         return answer_clause("line-evidence", office=run.names.office(step.office)), "doubt"
     if fork is not None and len(fork.sides) >= 2:
         return _describe_after_fork(run, step)
 
-    query_line = queries.line_of(run, step)
+    query_line = queries.describe_query_response(run, step)
     if query_line is None:
         return _describe_with_legal_effects(run, step)
     if step.verb == "query":
@@ -64,7 +64,7 @@ def _describe_after_fork(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     if request is None or request.entry is None:
         return outcome, tone
     entry_digest = request.entry.entry
-    ledger = run.ledger_of(step)
+    ledger = run.find_ledger(step)
     fork = ledger.split
     assert fork is not None
 
@@ -112,8 +112,8 @@ def _describe_with_legal_effects(run: RunFacts, step: Step) -> tuple[Sentence, T
 
     caveats = []
     if step.id in run.crossed:
-        caveats.append(on_one_ledger(run, run.crossed[step.id]))
-    caveats.extend(effects.on_step_line(run, step))
+        caveats.append(describe_single_ledger_outcome(run, run.crossed[step.id]))
+    caveats.extend(effects.describe_unexpected_effects(run, step))
     if _is_contested(run, step):
         caveats.append(legal_clause("line-contested", why=legal_clause(run.flaws[step.id])))
     caveats.extend(describe_side_effects(run, step))
@@ -130,7 +130,7 @@ def _is_contested(run: RunFacts, step: Step) -> bool:
     return step.id in run.flaws and run.outcome(step.id) in TAKES_EFFECT
 
 
-def when_decided(run: RunFacts, step_id: str) -> LocalizedText:
+def format_decision_time(run: RunFacts, step_id: str) -> LocalizedText:
     """Format when a step was decided: its legal date if the calendar jumps, else the run time. Empty if undecided."""
     result = run.results[step_id]
     if result.decided_us is None:
@@ -159,7 +159,7 @@ def _describe_outcome(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
 
     request = run.requests.get(step.id)
     entry = request.entry if request else None
-    if entry and kind_of(step.verb).changes_status and entry.status_after != entry.status_before:
+    if entry and get_act_kind(step.verb).changes_status and entry.status_after != entry.status_before:
         is_refused = step.verb in {"decide", "refuse"} and rights.has_ended(entry.status_after)
         return answer_clause("line-status", state=entry.status_after), "refused" if is_refused else "done"
     return answer_clause("line-entered"), "done"
@@ -169,7 +169,7 @@ def _describe_refusal(run: RunFacts, step: Step) -> Sentence:
     """Give the reason for a refusal and the rules behind it, and say if the deal is kept as a rival claim."""
     result = run.results[step.id]
     refusal = answer_clause("line-refused", outcome=result.outcome, code=result.reason or result.outcome)
-    refusals = rights.refusers(run, step)
+    refusals = rights.find_refusing_offices(run, step)
     if any(refusal_is_unverified(run, step, office, code) for office, code in refusals.items()):
         refusal = answer_clause("unverified", what=refusal)
 
@@ -177,42 +177,42 @@ def _describe_refusal(run: RunFacts, step: Step) -> Sentence:
     right_items = run.items.get(step.right)
     if right_items is not None and any(deal[1] == step.id for deal in right_items.rival_deals):
         details.append(legal_clause("line-claim"))
-    details.extend(rules_of(run, step))
+    details.extend(list_refusal_rules(run, step))
     return join_clauses((refusal, *details)) if details else refusal
 
 
 def _describe_extension(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Say how many designated offices accepted an extension, and why the others refused."""
     refusals = []
-    for office, code in rights.refusers(run, step).items():
+    for office, code in rights.find_refusing_offices(run, step).items():
         office_name = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, code))
         refusals.append(answer_clause("line-refused-by", office=office_name, code=code))
 
     responses = run.results[step.id].by_office
     accepted_count = sum(response == "accepted" for _, response in responses)
     acceptances = answer_clause("line-accepted", count=accepted_count, total=len(responses))
-    return join_clauses((acceptances, *refusals, *rules_of(run, step))), "refused" if refusals else "done"
+    return join_clauses((acceptances, *refusals, *list_refusal_rules(run, step))), "refused" if refusals else "done"
 
 
-def rules_of(run: RunFacts, step: Step) -> list[Sentence]:
+def list_refusal_rules(run: RunFacts, step: Step) -> list[Sentence]:
     """List the rule under which each office refused the step. Rules with the same wording appear once."""
     if run.results[step.id].outcome not in {"refused", "partly"}:
         return []
 
     rules_by_text = {}
-    for office, code in rights.refusers(run, step).items():
-        grounds = grounds_at(run, step, office, code)
+    for office, code in rights.find_refusing_offices(run, step).items():
+        grounds = find_refusal_grounds(run, step, office, code)
         if grounds is not None:
-            rule = rule_of(grounds, code)
+            rule = describe_rule(grounds, code)
             rules_by_text[rule.stored()] = rule
     return list(rules_by_text.values())
 
 
-def refused_load(run: RunFacts) -> Iterator[Sentence]:
+def describe_refused_load(run: RunFacts) -> Iterator[Sentence]:
     """Describe the refused requests of the background load: one clause per reason, the most frequent first."""
     load_ids = {load.id for load in run.scenario.load}
     verbs_by_request = {
-        event.request: event.verb for _, event in run.events(Requested) if load_of(event.request) in load_ids
+        event.request: event.verb for _, event in run.events(Requested) if parse_load_id(event.request) in load_ids
     }
     has_only_filings = set(verbs_by_request.values()) == {"register"}
     key = "load-refused" if has_only_filings else "load-acts-refused"
@@ -221,4 +221,4 @@ def refused_load(run: RunFacts) -> Iterator[Sentence]:
     refused_entries = [request.entry for request in requests if request.entry and request.entry.outcome == "refused"]
     for code, count in Counter(entry.reason for entry in refused_entries).most_common():
         offices = run.names.offices(entry.signer for entry in refused_entries if entry.reason == code)
-        yield answer_clause(key, count=count, total=len(requests), offices=offices, reason=reason(code))
+        yield answer_clause(key, count=count, total=len(requests), offices=offices, reason=describe_reason_code(code))

@@ -10,26 +10,26 @@ from typing import Final
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
 from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.scenario.changes import steps_named_by
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
+from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import ENTERS_NOTHING, Query, Step, Vote
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Query, Step, Vote
 
 _LEDGER_WIDE_VERBS: Final = frozenset({"vote", "refound", "upgrade"})
 """These steps can decide the answer on any right."""
 _EQUAL_VOTES: Final = "one-office-one-vote"
 
 
-def suspects(facts: RunFacts, question: Question, scenario: Scenario) -> Iterator[str]:
+def list_candidate_changes(facts: RunFacts, question: Question, scenario: Scenario) -> Iterator[str]:
     """Yield the changes to try: faults, then steps, then settings. Some of them may give no valid scenario.
 
     `scenario` is the run's scenario after its random faults were drawn.
     """
     yield from (fault.id for fault in scenario.faults)
 
-    related_ids = {step.id for step in steps_on_subject(facts, question)}
+    related_ids = {step.id for step in find_related_steps(facts, question)}
     cutoff_us = _find_cutoff_us(facts, question)
     for step in scenario.steps:
         due_us = facts.results[step.id].due_us
@@ -38,7 +38,7 @@ def suspects(facts: RunFacts, question: Question, scenario: Scenario) -> Iterato
         if step.id not in related_ids and step.verb not in _LEDGER_WIDE_VERBS:
             continue
         is_vote_on_proposal = isinstance(step.act, Vote) and step.act.proposal == question.proposal
-        if step.verb not in ENTERS_NOTHING | {"extend"} and not is_vote_on_proposal:
+        if step.verb not in VERBS_WITHOUT_ENTRY | {"extend"} and not is_vote_on_proposal:
             yield step.id
         if step.received_on is not None:
             yield f"{step.id}.received_on"
@@ -52,16 +52,16 @@ def suspects(facts: RunFacts, question: Question, scenario: Scenario) -> Iterato
     yield from _list_setting_changes(question, scenario)
 
 
-def steps_on_subject(facts: RunFacts, question: Question) -> list[Step]:
+def find_related_steps(facts: RunFacts, question: Question) -> list[Step]:
     """Find the steps that bear on a question: those that it names, those on related rights, and those citing either."""
     step_ids = {question.step, question.of, question.proposal}
     step_ids |= {step.id for step in facts.steps.values() if step.deal and step.deal == question.deal}
     for step_id in step_ids & facts.steps.keys():
-        step_ids.update(steps_named_by(facts.steps[step_id]))
+        step_ids.update(list_referenced_steps(facts.steps[step_id]))
 
     right_ids = _find_related_rights(facts, question, step_ids)
     step_ids |= {step.id for step in facts.steps.values() if step.right.partition("/")[0] in right_ids}
-    return [step for step in facts.steps.values() if not step_ids.isdisjoint((step.id, *steps_named_by(step)))]
+    return [step for step in facts.steps.values() if not step_ids.isdisjoint((step.id, *list_referenced_steps(step)))]
 
 
 def _find_related_rights(facts: RunFacts, question: Question, step_ids: set[str]) -> set[str]:
@@ -90,7 +90,7 @@ def _find_cutoff_us(facts: RunFacts, question: Question) -> Micros:
     elif question.proposal and question.kind == "power":
         cutoff_us = facts.results[question.proposal].due_us
     elif question.proposal:
-        ledger = facts.ledger_of(facts.steps[question.proposal])
+        ledger = facts.find_ledger(facts.steps[question.proposal])
         if motion := ledger.motions.get(question.proposal):
             cutoff_us = motion.decided_us
     return facts.end_us if cutoff_us is None else cutoff_us
@@ -102,7 +102,7 @@ def _list_setting_changes(question: Question, scenario: Scenario) -> Iterator[st
     if dates_matter and (scenario.faults or any(step.received_on for step in scenario.steps)):
         is_dated_by_receipt = scenario.offices[0].legal.dated_by.model == "receipt"
         yield "dated_by=order" if is_dated_by_receipt else "dated_by=receipt"
-    if any(map(byzantine_offices, ledgers_of(scenario))):
+    if any(map(find_byzantine_offices, split_by_ledger(scenario))):
         yield "consensus.model=pbft"
 
     if question.proposal and scenario.governance.constitution.default.present:

@@ -1,11 +1,11 @@
 """Decides whether an answer rests on a legal fact that the office's profile marks as unverified."""
 
-from ipchain.answers.grounds import grounds_at
+from ipchain.answers.grounds import find_refusal_grounds
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights import periods
-from ipchain.rights.law import office_law
-from ipchain.rights.legal_effect import class_of
+from ipchain.rights.law import build_office_law
+from ipchain.rights.legal_effect import find_effect_class
 from ipchain.rights.legal_profile import Confidence
 from ipchain.rights.lifecycle import State
 from ipchain.rights.parts import RegisterPart
@@ -21,22 +21,22 @@ def effect_is_unverified(effect: EffectShown) -> bool:
 
 def refusal_is_unverified(run: RunFacts, step: Step, office: OfficeId, code: str) -> bool:
     """Return whether a fact that this office read to decide the step is unverified or missing."""
-    grounds = grounds_at(run, step, office, code)
+    grounds = find_refusal_grounds(run, step, office, code)
     return grounds is not None and grounds.is_unverified
 
 
 def state_is_unverified(run: RunFacts, right: Right, part: RegisterPart) -> bool:
     """Return whether a fact behind the part's state is unverified: on its end, its term or its opposition period."""
-    law = office_law(run.files[part.office].legal)
+    law = build_office_law(run.files[part.office].legal)
     if right.kind not in law.kinds:
         return False
 
     if not part.is_live:
-        grounds = periods.of_end(right, part, law)
+        grounds = periods.cite_end_of_part(right, part, law)
     elif part.state is State.IN_GRACE:
-        grounds = periods.of_term(right.kind, part, law)
+        grounds = periods.cite_paid_term(right.kind, part, law)
     else:
-        grounds = periods.to_oppose(right.kind, part, law)
+        grounds = periods.find_opposition_period(right.kind, part, law)
     return any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated)
 
 
@@ -48,7 +48,7 @@ def fact_is_unverified(run: RunFacts, office: OfficeId, right: str, path: str) -
 
 def owner_is_unverified(run: RunFacts, office: OfficeId, right: str) -> bool:
     """Return whether a fact by which this office's law ranks competing assignments is unverified."""
-    _, fact = class_of("assign", run.law.rights[right].kind, run.files[office].legal)
+    _, fact = find_effect_class("assign", run.law.rights[right].kind, run.files[office].legal)
     for effects in run.effects.values():
         for effect in effects:
             is_assignment_here = effect.verb == "assign" and effect.office == office and effect.right == right

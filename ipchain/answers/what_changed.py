@@ -7,18 +7,23 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from ipchain.answers.model import Asked, Reply, Rerun
-from ipchain.answers.replies import asked, reply_to
-from ipchain.answers.standard_questions import ON_RIGHTS, rights_of, same_steps, standard_questions
+from ipchain.answers.replies import localize_reply, reply_to
+from ipchain.answers.standard_questions import (
+    QUESTION_KINDS_ON_RIGHTS,
+    list_named_rights,
+    list_standard_questions,
+    match_steps,
+)
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import Question, QuestionKind
-from ipchain.sentences.catalogue import ENGLISH, Language, language_of
+from ipchain.sentences.catalogue import ENGLISH, Language, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
 _say: Final = Section("what-changed")
 _KINDS_BY_IMPORTANCE: Final[tuple[QuestionKind, ...]] = (
-    *("always", *ON_RIGHTS, "settles", "owed", "legal_effect"),
+    *("always", *QUESTION_KINDS_ON_RIGHTS, "settles", "owed", "legal_effect"),
     *("confidential", "decision", "power", "outcome", "noticed"),
 )
 
@@ -44,7 +49,7 @@ class WhatChanged(Struct, frozen=True, kw_only=True):
 
     def text(self, language: Language = ENGLISH) -> str:
         """Join all lines into one text. Raises UsageError for an unknown language."""
-        return "\n".join(map(escape_controls, self.lines(language_of(language))))
+        return "\n".join(map(escape_controls, self.lines(parse_language(language))))
 
     def lines(self, language: Language = ENGLISH, most: int | None = None) -> Iterator[str]:
         """Yield the changed answers, the new steps and the removed steps, at `most` so many of each; then a count."""
@@ -70,7 +75,7 @@ class WhatChanged(Struct, frozen=True, kw_only=True):
 
 def what_changed(before: RunFacts, after: RunFacts) -> WhatChanged:
     """Compare the values of all answers that both runs can give. Metrics are left out, because they always differ."""
-    new_ids = same_steps(before.scenario.steps, after.scenario.steps)
+    new_ids = match_steps(before.scenario.steps, after.scenario.steps)
     old_ids = {new_id: old_id for old_id, new_id in new_ids.items()}
 
     old_questions: dict[Question, Question] = {}  # by the same question about the second run
@@ -96,7 +101,7 @@ def what_changed(before: RunFacts, after: RunFacts) -> WhatChanged:
 
         if question.right and new_reply.value is None:  # a run that lacks a right does not know its name
             new_reply = replace(new_reply, question=old_reply.question)
-        changes.append(Changed(asked(old_questions[question], old_reply), asked(question, new_reply)))
+        changes.append(Changed(localize_reply(old_questions[question], old_reply), localize_reply(question, new_reply)))
 
     return WhatChanged(
         changed=tuple(changes),
@@ -115,8 +120,8 @@ def _is_same_answer(question: Question, old_reply: Reply, new_reply: Reply) -> b
 
 def _list_questions(run: RunFacts) -> Iterator[Question]:
     """Yield the standard questions, then those of the scenario file that ask something else."""
-    yield from standard_questions(run)
-    for question in questions_of(run.scenario):
+    yield from list_standard_questions(run)
+    for question in list_questions(run.scenario):
         is_special_kind = question.kind in {"settles", "confidential", "power", "noticed"}
         if is_special_kind or question.deal or question.as_of or _names_an_office(question):
             yield replace(question, but_for=())
@@ -139,8 +144,8 @@ def _map_step_ids(question: Question, other_ids: Mapping[str, str]) -> Question 
 
 def _find_rights_to_skip(before: RunFacts, after: RunFacts) -> set[str]:
     """Find the new rights, which their filing steps report, and the second run's holdings that it does not follow."""
-    old_rights = set(rights_of(before))
-    new_rights = set(rights_of(after))
+    old_rights = set(list_named_rights(before))
+    new_rights = set(list_named_rights(after))
     holdings = {right.right for holding in after.scenario.holdings for right in holding.rights}
     return (new_rights - old_rights) | (holdings - new_rights)
 
@@ -165,5 +170,5 @@ def _describe_unmatched_steps(run: RunFacts, shared_ids: Mapping[str, str]) -> t
             continue
         is_proposal = step.verb == "propose"
         question = Question("decision", proposal=step.id) if is_proposal else Question("outcome", step=step.id)
-        outcomes.append(asked(question, reply_to(run, question)))
+        outcomes.append(localize_reply(question, reply_to(run, question)))
     return tuple(outcomes)

@@ -6,21 +6,21 @@ before such news arrived, and a single shared ledger would have ruled differentl
 
 from collections.abc import Iterator
 
-from ipchain.answers.owners import owners_of
+from ipchain.answers.owners import describe_owners
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.crossed import Crossing, Outcome
-from ipchain.metrics.flaws import parties_of
-from ipchain.rights.record_items import shared_as
+from ipchain.metrics.crossed import CrossedEntry, Outcome
+from ipchain.metrics.flaws import find_grantor_and_grantee
+from ipchain.rights.record_items import get_share_group
 from ipchain.rights.view import Owners
-from ipchain.scenario.parts import publishes
-from ipchain.scenario.sections.ledgers import link_between
+from ipchain.scenario.parts import shares_records
+from ipchain.scenario.sections.ledgers import find_link_between
 from ipchain.sentences.clauses import (
     answer_clause,
+    describe_reason_code,
     join_clauses,
     join_with_and,
     legal_clause,
     make_literal_clause,
-    reason,
     round_duration,
 )
 from ipchain.sentences.sentence import Sentence
@@ -29,16 +29,16 @@ from ipchain.trace import RecordShown
 _MAX_CROSSINGS_DESCRIBED = 3
 
 
-def crossings(run: RunFacts) -> Iterator[Sentence]:
+def describe_crossings(run: RunFacts) -> Iterator[Sentence]:
     """Describe the first few crossed entries, and count the rest."""
     all_crossings = list(run.crossed.values())
     for crossing in all_crossings[:_MAX_CROSSINGS_DESCRIBED]:
-        yield crossing_of(run, crossing)
+        yield describe_crossing(run, crossing)
     if omitted_count := len(all_crossings[_MAX_CROSSINGS_DESCRIBED:]):
         yield answer_clause("crossed-more", count=omitted_count)
 
 
-def on_one_ledger(run: RunFacts, crossing: Crossing) -> Sentence:
+def describe_single_ledger_outcome(run: RunFacts, crossing: CrossedEntry) -> Sentence:
     """Say briefly, for the line of a crossed step, which news came late and how a single ledger would have ruled."""
     expected = crossing.on_one_ledger
     outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=make_literal_clause(expected.reason))
@@ -51,11 +51,11 @@ def on_one_ledger(run: RunFacts, crossing: Crossing) -> Sentence:
     return answer_clause(key, outcome=outcome, news=news)
 
 
-def crossing_of(run: RunFacts, crossing: Crossing) -> Sentence:
+def describe_crossing(run: RunFacts, crossing: CrossedEntry) -> Sentence:
     """Describe how an office ruled without news from another ledger, and how a single ledger would have ruled."""
     placeholders = {
         "office": run.names.office(crossing.office),
-        "act": _act(run, crossing),
+        "act": _describe_act(run, crossing),
         "news": _describe_news(run, crossing.news),
     }
     ruling_key = "crossed-refused" if crossing.outcome.word == "refused" else "crossed-entered"
@@ -66,25 +66,25 @@ def crossing_of(run: RunFacts, crossing: Crossing) -> Sentence:
         clause = answer_clause(key, did=ruling, took=round_duration(crossing.arrived_at - crossing.at), **placeholders)
     else:
         change = run.window.spread.changes.get((crossing.news_ledger, crossing.right, crossing.news))
-        categories = sorted({shared_as(item_key[0]) for item_key in change.telling}) if change else []
+        categories = sorted({get_share_group(item_key[0]) for item_key in change.relevant_versions}) if change else []
         cause = _explain_missing_news(run, crossing.right, (crossing.news_ledger, crossing.ledger), categories)
         clause = answer_clause("crossed-unheard", did=ruling, why=cause, **placeholders)
 
     expected = crossing.on_one_ledger
-    outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=reason(expected.reason))
+    outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=describe_reason_code(expected.reason))
     return join_clauses((clause, answer_clause("crossed-due", outcome=outcome)))
 
 
-def _act(run: RunFacts, crossing: Crossing) -> Sentence:
+def _describe_act(run: RunFacts, crossing: CrossedEntry) -> Sentence:
     """Name the crossed act. If the news was an assignment by or to its grantor, say whether that party was an owner."""
     step = run.steps[crossing.reference]
     act = run.names.act(step)
-    grantor = parties_of(step)[0]
+    grantor = find_grantor_and_grantee(step)[0]
     news_step = run.steps.get(crossing.news)
     if not grantor or news_step is None or news_step.verb != "assign":
         return act
 
-    assignor, assignee = parties_of(news_step)
+    assignor, assignee = find_grantor_and_grantee(news_step)
     if grantor == assignor and crossing.on_one_ledger.reason == "not-owner" and step.verb != "assign":
         return answer_clause("crossed-from-seller", act=act, party=run.names.party(grantor))
     if grantor == assignee and crossing.outcome.reason == "not-owner":
@@ -123,10 +123,10 @@ def _explain_missing_news(run: RunFacts, right: str, ledgers: tuple[str, str], c
     spread = run.window.spread
     links = run.scenario.links
     links_with_right = [link for link in links if (right, link.id) in spread.crossed_links]
-    if not publishes(run.scenario) and not links_with_right:
+    if not shares_records(run.scenario) and not links_with_right:
         return answer_clause("unheard-edition", edition=run.scenario.law.partition(" ")[0])
 
-    direct_link = link_between(links, *ledgers)
+    direct_link = find_link_between(links, *ledgers)
     relevant_links = [link for link in links_with_right if link is direct_link] or links_with_right
     for link in relevant_links:
         if unshared := [category for category in categories if category not in link.shares]:
@@ -138,7 +138,7 @@ def _join_categories(categories: list[str]) -> Sentence:
     return join_with_and(answer_clause(f"shares-{category}") for category in categories)
 
 
-def owners_by_ledger(run: RunFacts, right: str) -> dict[str, Owners]:
+def find_owners_by_ledger(run: RunFacts, right: str) -> dict[str, Owners]:
     """Find the owners of record on each ledger that holds the right's title, or a live part of the right."""
     owners = {}
     for ledger, ledger_facts in run.parts.items():
@@ -150,7 +150,7 @@ def owners_by_ledger(run: RunFacts, right: str) -> dict[str, Owners]:
     return owners
 
 
-def disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
+def describe_ledger_disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
     """Yield each right on which ledgers differ at the end, with a clause on how and why: owners, then other items."""
     for right in run.law.rights:
         if clause := _describe_owner_disagreement(run, right):
@@ -159,14 +159,14 @@ def disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
 
 
 def _describe_owner_disagreement(run: RunFacts, right: str) -> Sentence | None:
-    ledger_owners = owners_by_ledger(run, right)
+    ledger_owners = find_owners_by_ledger(run, right)
     # Reversed, so that the first ledger with these owners stands for all that agree with it.
     distinct_ledgers = {frozenset(owners): ledger for ledger, owners in reversed(ledger_owners.items())}
     if len(distinct_ledgers) <= 1:
         return None
 
     owner_clauses = (
-        legal_clause("owner-on", owners=owners_of(run, owners), ledger=ledger)
+        legal_clause("owner-on", owners=describe_owners(run, owners), ledger=ledger)
         for ledger, owners in ledger_owners.items()
     )
     clause = legal_clause("ledgers-disagree", right=run.names.right(right), owners=join_with_and(owner_clauses))

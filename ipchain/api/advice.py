@@ -13,10 +13,10 @@ from typing import Final, NamedTuple
 from markupsafe import Markup
 from msgspec.structs import replace
 
-from ipchain.api.arguments import one_of, whole_number
-from ipchain.api.comparison import Comparison, Watching, progress_display, worker_pool
+from ipchain.api.arguments import require_int, require_one_of
+from ipchain.api.comparison import Comparison, ComparisonProgress, progress_display, worker_pool
 from ipchain.api.scenario import Scenario
-from ipchain.api.scenario_data import data_of
+from ipchain.api.scenario_data import to_yaml_data
 from ipchain.api.table import Table
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
@@ -24,16 +24,16 @@ from ipchain.experiment.advice import advice as advice_model
 from ipchain.experiment.advice import search
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.report import tables
-from ipchain.report.advice.sheet import advice_page
-from ipchain.report.advice.wording import headline
-from ipchain.report.comparison.folder import file_comparison
-from ipchain.report.folder import ready
+from ipchain.report.advice.sheet import render_advice_page
+from ipchain.report.advice.wording import describe_recommendation
+from ipchain.report.comparison.folder import save_comparison
+from ipchain.report.folder import prepare_runs_folder
 from ipchain.report.provenance import Invocation, Stopwatch
 from ipchain.report.tables import Column
-from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, no_neighbour
+from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, refuse_referenced_file
 from ipchain.scenario.needs.reading import load_needs
-from ipchain.scenario.yaml.writing import yaml_text
-from ipchain.sentences.catalogue import language_of
+from ipchain.scenario.yaml.writing import format_yaml_document
+from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.sentence import Sentence
 
 _COLUMNS: Final = (
@@ -57,8 +57,8 @@ class Tolerance(NamedTuple):
 
 def tolerance(model: str, offices: int) -> Tolerance:
     """Compute the fault tolerance of a consensus model for so many offices of equal weight. Raises UsageError."""
-    protocol = MODELS[one_of(model, "model", tuple(MODELS))]
-    member_count = whole_number(offices, "offices")
+    protocol = MODELS[require_one_of(model, "model", tuple(MODELS))]
+    member_count = require_int(offices, "offices")
     if member_count < protocol.smallest:
         raise UsageError(f"{model} needs at least {protocol.smallest} offices, not {member_count}")
     return Tolerance(protocol.quorum(member_count), protocol.spare(member_count), protocol.liars(member_count))
@@ -70,7 +70,7 @@ def advise(
     seed: int | None = None,
     jobs: int | None = None,
     scheduler: str = "",
-    progress: Watching = None,
+    progress: ComparisonProgress = None,
     finished: str | Path | None = None,
 ) -> "Advice":
     """Test every candidate configuration against the needs, and block until that is done.
@@ -80,9 +80,11 @@ def advise(
     Raises ScenarioError before any run, UsageError, ComputerError and InvariantViolation.
     """
     if isinstance(needs, Mapping):
-        data = data_of(needs)
+        data = to_yaml_data(needs)
         assert isinstance(data, dict)
-        source = ScenarioSource("advice", f"advice{NEEDS_SUFFIX}", yaml_text(data).encode(), no_neighbour)
+        source = ScenarioSource(
+            "advice", f"advice{NEEDS_SUFFIX}", format_yaml_document(data).encode(), refuse_referenced_file
+        )
         needs_file = load_needs(source)
     elif isinstance(needs, str | Path):
         needs_file = load_needs(needs)
@@ -92,7 +94,7 @@ def advise(
     stopwatch = Stopwatch()
     with progress_display(progress, "advising") as on_progress:
         advised = search.advise(
-            needs_file if seed is None else replace(needs_file, seed=whole_number(seed, "a seed")),
+            needs_file if seed is None else replace(needs_file, seed=require_int(seed, "a seed")),
             where=worker_pool(jobs, scheduler),
             cache=None if finished is None else RunCache(Path(finished)),
             progress=on_progress,
@@ -104,7 +106,7 @@ def advise(
 class Advice:
     """The configuration that is recommended for a needs file, with the findings and runs behind it."""
 
-    def __init__(self, advised: search.Advised, invocation: Invocation) -> None:
+    def __init__(self, advised: search.AdviceWithRuns, invocation: Invocation) -> None:
         self._advised = advised
         self._invocation = invocation
 
@@ -116,7 +118,7 @@ class Advice:
     @property
     def answer(self) -> Sentence:
         """The recommendation, or which needs conflict; in Chinese with `.text("zh")`."""
-        return headline(self.data)
+        return describe_recommendation(self.data)
 
     @property
     def fits(self) -> bool:
@@ -156,15 +158,15 @@ class Advice:
 
     def save(self, runs: str | Path = "runs", *, language: str = "") -> Path:
         """Write the advice page and the excluded candidates to a folder in `runs`; return it. Raises ComputerError."""
-        ready(Path(runs))
+        prepare_runs_folder(Path(runs))
         comparison = self._advised.comparison()
         command = self._invocation.command[0]
-        page_language = language_of(language) if language else None
-        return file_comparison(comparison, Path(runs), self._invocation, command, language=page_language).folder
+        page_language = parse_language(language) if language else None
+        return save_comparison(comparison, Path(runs), self._invocation, command, language=page_language).folder
 
     def __repr__(self) -> str:
         return f"Advice({self.data.name}: {self.answer})"
 
     def _repr_html_(self) -> Markup:
         frame = Markup('<iframe title="{}" srcdoc="{}" style="width:100%;height:60em;border:0"></iframe>')
-        return frame.format(self.data.name, advice_page(self.data).decode())
+        return frame.format(self.data.name, render_advice_page(self.data).decode())

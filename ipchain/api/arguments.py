@@ -11,7 +11,7 @@ from ipchain.errors import ComputerError, UsageError
 Option = TypeVar("Option", bound=str)
 
 
-def native(value: object) -> object:
+def to_python_value(value: object) -> object:
     """Convert a NumPy scalar, an array or a series to a Python value or list. Return other values unchanged."""
     for method in ("tolist", "to_list", "to_pylist", "as_py"):
         if hasattr(value, method):
@@ -19,12 +19,12 @@ def native(value: object) -> object:
     return value
 
 
-def whole_number(value: object, label: str, minimum: int | None = None) -> int:
+def require_int(value: object, label: str, minimum: int | None = None) -> int:
     """Convert the value to an int, or raise a UsageError that calls it `label`.
 
     NumPy floats without a fraction are accepted, because pandas rows hold integers as such floats.
     """
-    number = native(value)
+    number = to_python_value(value)
     was_converted = number is not value
     if was_converted and isinstance(number, float) and number.is_integer():
         number = int(number)
@@ -35,7 +35,7 @@ def whole_number(value: object, label: str, minimum: int | None = None) -> int:
     return int(number)
 
 
-def speed_factor(value: object) -> Fraction:
+def parse_speed(value: object) -> Fraction:
     """Parse the speed of a live run as a positive fraction. Raises UsageError."""
     with suppress(ValueError, ZeroDivisionError):
         speed = Fraction(str(value))
@@ -44,13 +44,13 @@ def speed_factor(value: object) -> Fraction:
     raise UsageError(f"speed is a number above 0, or 'max'; {value!r} is not")
 
 
-def need_matplotlib() -> None:
+def require_matplotlib() -> None:
     """Raise ComputerError if Matplotlib is not installed."""
     if find_spec("matplotlib") is None:
         raise ComputerError("plots need Matplotlib, which is not installed: pip install matplotlib")
 
 
-def one_of(value: Option, label: str, options: Sequence[Option]) -> Option:
+def require_one_of(value: Option, label: str, options: Sequence[Option]) -> Option:
     """Return the option that equals the value, or raise a UsageError that calls the value `label`."""
     if value not in options:
         raise UsageError(f"{label} is one of {', '.join(options)}; {value!r} is not")

@@ -4,16 +4,16 @@ import os
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ipchain.report.verification import Verification, bytes_of, verify_certificate
+from ipchain.report.verification import Verification, read_limited_bytes, verify_certificate
 
 if TYPE_CHECKING:
-    from ipchain.api.play import Playable
+    from ipchain.api.play import ScenarioInput
     from ipchain.api.result import Result
     from ipchain.report.certificate_files import WrittenCertificate
 
 
 def certify(
-    source: "Result | Playable",
+    source: "Result | ScenarioInput",
     *,
     right: str = "",
     office: str = "",
@@ -45,5 +45,5 @@ def verify(certificate: bytes | str | Path, keys: bytes | str | Path) -> Verific
 
     The result is true only for a genuine certificate of real offices. Raises UsageError if a file cannot be opened.
     """
-    contents = (file if isinstance(file, bytes) else bytes_of(Path(file)) for file in (certificate, keys))
+    contents = (file if isinstance(file, bytes) else read_limited_bytes(Path(file)) for file in (certificate, keys))
     return verify_certificate(*contents)

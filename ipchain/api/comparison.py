@@ -17,36 +17,36 @@ from typing import TYPE_CHECKING, Final, Literal, get_args
 
 from markupsafe import Markup
 
-from ipchain.api.arguments import need_matplotlib, one_of, whole_number
-from ipchain.api.comparison_tables import Baseline, difference_table, summary_table
-from ipchain.api.handover import Handed, PluginSources, is_unwritten
-from ipchain.api.notebook_html import rendered
-from ipchain.api.play import Playable, asked_of
+from ipchain.api.arguments import require_int, require_matplotlib, require_one_of
+from ipchain.api.comparison_tables import Baseline, build_difference_table, build_summary_table
+from ipchain.api.handover import Handed, PluginSources, is_placeholder_source
+from ipchain.api.notebook_html import render_notebook_html
+from ipchain.api.play import ScenarioInput, asked_of
 from ipchain.api.scenario import Scenario
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons import comparison as experiment
 from ipchain.experiment.comparisons.comparison import Ended, Standing
-from ipchain.experiment.comparisons.estimates import figures_of
+from ipchain.experiment.comparisons.estimates import list_metric_names
 from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.swept import numbers_of, settings_of
+from ipchain.experiment.comparisons.swept import find_numeric_settings, find_varied_settings
 from ipchain.experiment.comparisons.tally import VerdictWord
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.processes import can_fork
 from ipchain.experiment.runner import Signatures
 from ipchain.names import Micros
 from ipchain.report.comparison import progress as comparison_progress
-from ipchain.report.comparison.answer import answer_of, registers_of
-from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.questions import short_reply
+from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonAnswer
-from ipchain.report.comparison.tables import expectations_table, runs_table
-from ipchain.report.comparison.wording import verdict_word
+from ipchain.report.comparison.tables import build_expectations_table, build_runs_table
+from ipchain.report.comparison.wording import format_verdict_label
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
-Watching = bool | Callable[[Standing], None] | None
+ComparisonProgress = bool | Callable[[Standing], None] | None
 """True prints progress; a function is called after every run."""
 
 _PUBLIC_NAMES: Final = (
@@ -56,11 +56,11 @@ _PUBLIC_NAMES: Final = (
 
 
 def compare(
-    scenario: Playable,
+    scenario: ScenarioInput,
     *,
     jobs: int | None = None,
     scheduler: str = "",
-    progress: Watching = None,
+    progress: ComparisonProgress = None,
     signatures: Signatures = "ideal",
     strict: bool = False,
     finished: str | Path | None = None,
@@ -90,7 +90,9 @@ def compare(
         handed=Handed(models, checks, metrics, governance, loads, delays, liars, voters),
     )
     workers = worker_pool(jobs, scheduler)
-    if not can_fork() and any(is_unwritten(source) for plugin in loaded.value.plugins for _, source in plugin.files):
+    if not can_fork() and any(
+        is_placeholder_source(source) for plugin in loaded.value.plugins for _, source in plugin.files
+    ):
         workers = WorkerPool(1, workers.scheduler)  # a plugin without source code reaches only a forked worker
 
     with progress_display(progress, "comparing") as on_progress:
@@ -98,13 +100,13 @@ def compare(
             loaded.value,
             seeds=loaded.seeds if loaded.compares else None,
             where=workers,
-            signatures=one_of(signatures, "signatures", get_args(Signatures)),
+            signatures=require_one_of(signatures, "signatures", get_args(Signatures)),
             strict=bool(strict),
             cache=None if finished is None else RunCache(Path(finished)),
             budget_us=None if wall_time_us is None else int(wall_time_us),
             allow_large=loaded.allow_large,
             progress=on_progress,
-            reader=short_reply,
+            reader=build_short_reply,
         )
     return Comparison(results, loaded)
 
@@ -139,12 +141,12 @@ class Comparison:
     @property
     def figures(self) -> tuple[str, ...]:
         """The names of all measured statistics, which `summary` and `difference` accept."""
-        return figures_of(self._made.runs)
+        return list_metric_names(self._made.runs)
 
     @cached_property
     def answer(self) -> ComparisonAnswer:
         """The conclusion: `.text()`, `.text("zh")`, `.register`, `.differences`, and what remains `.unknown`."""
-        return answer_of(comparison_summary(self._made))
+        return build_comparison_answer(summarize_comparison(self._made))
 
     @property
     def verdict(self) -> VerdictWord:
@@ -178,19 +180,19 @@ class Comparison:
     @cached_property
     def runs(self) -> Table:
         """One row for each run: cell, seed, verdict, every figure."""
-        return Table(runs_table(self._made))
+        return Table(build_runs_table(self._made))
 
     @cached_property
     def expectations(self) -> Table:
         """One row for each check of each run."""
-        return Table(expectations_table(self._made))
+        return Table(build_expectations_table(self._made))
 
     def summary(self, figure: str = "") -> Table:
         """Tabulate a figure by cell: mean with confidence interval, median and range. By default, all compared figures.
 
         Raises UsageError for a figure that no run has.
         """
-        return Table(summary_table(self._made, figure))
+        return Table(build_summary_table(self._made, figure))
 
     def difference(self, figure: str, *, baseline: str | Mapping[str, str] = "", paired: Literal[True] = True) -> Table:
         """Tabulate each cell's mean difference from the baseline, paired by seed, with its confidence interval.
@@ -201,7 +203,7 @@ class Comparison:
         """
         if not paired:
             raise UsageError("the cells share their seeds, so only paired differences are offered: paired=True")
-        return Table(difference_table(self._made, figure, Baseline(self._made, baseline)))
+        return Table(build_difference_table(self._made, figure, Baseline(self._made, baseline)))
 
     def plot(
         self,
@@ -218,19 +220,19 @@ class Comparison:
         name a second figure instead: `plot("time_to_final.p95", x="throughput")` joins the cells along what is swept.
         `log` makes the figure's axis logarithmic. Raises UsageError, and ComputerError without Matplotlib.
         """
-        need_matplotlib()
+        require_matplotlib()
         from ipchain.api.plots.of_comparison import plot_comparison  # noqa: PLC0415 - an optional dependency
 
         summary = self.summary(figure or self._made.comparing.figures[0].name)
-        settings = settings_of(self._made.scenario, self._made.cells)
-        kind = one_of(kind, "kind", ("lines", "distribution"))
+        settings = find_varied_settings(self._made.scenario, self._made.cells)
+        kind = require_one_of(kind, "kind", ("lines", "distribution"))
         metric_names = {name.partition(".")[0] for name in self.figures}
         is_x_a_figure = x not in settings and x.partition(".")[0] in metric_names
         if not is_x_a_figure:
             return plot_comparison(summary, self.runs, settings, {}, kind, x, line, log=log)
 
         swept_values = {}
-        for sweep in reversed([*numbers_of(self._made.scenario, self._made.cells)]):
+        for sweep in reversed([*find_numeric_settings(self._made.scenario, self._made.cells)]):
             if sweep.is_everywhere:
                 swept_values[sweep.axis] = swept_values[sweep.path] = sweep.values
         return plot_comparison(summary, self.runs, settings, swept_values, kind, self.summary(x), line, log=log)
@@ -238,21 +240,21 @@ class Comparison:
     def __repr__(self) -> str:
         counts = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self._made.runs)} runs"
         # Without figures, nothing is resampled.
-        answer = answer_of(comparison_summary(self._made, figures=()))
+        answer = build_comparison_answer(summarize_comparison(self._made, figures=()))
         register_warning = "" if answer.register == "whole" else f"; {answer.sentences[0].en}"
         return f"Comparison({self.scenario.name}, {counts}: {self.verdict}, {self.ended}{register_warning})"
 
     def _repr_html_(self) -> Markup:
         results = self._made
-        registers = registers_of(comparison_summary(results, figures=()))
+        registers = find_register_states(summarize_comparison(results, figures=()))
         cells = []
         for name in self.cells:
-            cell_verdict = verdict_word(results.verdict_of(name), registers[name])
+            cell_verdict = format_verdict_label(results.verdict_of(name), registers[name])
             runs = results.runs_of(name)
             passed_count = sum(results.word_of(run) == "holds" for run in runs)
             cells.append((name, cell_verdict, passed_count, len(runs)))
-        verdict = verdict_word(self.verdict, self.answer.register)
-        return rendered("comparison.html.j2", comparison=self, verdict=verdict, cells=cells)
+        verdict = format_verdict_label(self.verdict, self.answer.register)
+        return render_notebook_html("comparison.html.j2", comparison=self, verdict=verdict, cells=cells)
 
     def __dir__(self) -> list[str]:
         return list(_PUBLIC_NAMES)
@@ -260,7 +262,7 @@ class Comparison:
 
 def worker_pool(jobs: int | None, scheduler: str) -> WorkerPool:
     """Build the worker pool that these arguments describe. Raises UsageError."""
-    jobs = None if jobs is None else whole_number(jobs, "jobs")
+    jobs = None if jobs is None else require_int(jobs, "jobs")
     if jobs is not None and scheduler:
         raise UsageError("jobs and scheduler exclude each other: a cluster knows how many workers it has")
     if jobs is not None and jobs < 1:
@@ -268,11 +270,13 @@ def worker_pool(jobs: int | None, scheduler: str) -> WorkerPool:
     return WorkerPool(jobs, scheduler or None)
 
 
-def progress_display(progress: Watching, name: str) -> AbstractContextManager[Callable[[Standing], None] | None]:
+def progress_display(
+    progress: ComparisonProgress, name: str
+) -> AbstractContextManager[Callable[[Standing], None] | None]:
     """Return a context manager that gives the progress callback, or None if no progress is wanted."""
     if callable(progress):
         return nullcontext(progress)
     if not progress:
         return nullcontext(None)
-    display = comparison_progress.bar if sys.stdout.isatty() else comparison_progress.plain_lines
+    display = comparison_progress.show_progress_bar if sys.stdout.isatty() else comparison_progress.show_progress_lines
     return display(sys.stdout, name)

@@ -15,17 +15,17 @@ from ipchain.experiment.comparisons.estimates import (
     Bootstrap,
     Difference,
     Estimates,
+    compute_differences,
     describe_how_to_measure,
-    differences,
-    figure_named,
-    figures_of,
-    weigh,
+    estimate_metrics,
+    list_metric_names,
+    parse_metric,
 )
-from ipchain.metrics.paired_difference import holm
+from ipchain.metrics.paired_difference import adjust_by_holm
 from ipchain.problems import InvalidValue
-from ipchain.report.comparison.build_summary import figures_told
+from ipchain.report.comparison.build_summary import summarize_metrics
 from ipchain.report.comparison.summary import DifferenceTold, FigureInCell
-from ipchain.report.comparison.tables import with_swept
+from ipchain.report.comparison.tables import add_swept_columns
 from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.suggestions import did_you_mean
@@ -99,7 +99,7 @@ class Baseline:
                 yield name, baseline
 
 
-def summary_table(comparison: Comparison, figure_name: str) -> Table:
+def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
     """Build a table with one row per figure and cell. An empty name means all compared figures.
 
     Raises UsageError for a figure that no run has.
@@ -108,18 +108,18 @@ def summary_table(comparison: Comparison, figure_name: str) -> Table:
     rows: list[tuple[Value, ...]] = []
     for cell in comparison.cells:
         # One cell at a time: differences between cells are not needed here, and would take most of the time.
-        estimates = weigh({cell: comparison.runs_of(cell)}, figures, cell, _build_bootstrap(comparison))
-        for summary in figures_told(estimates):
+        estimates = estimate_metrics({cell: comparison.runs_of(cell)}, figures, cell, _build_bootstrap(comparison))
+        for summary in summarize_metrics(estimates):
             values = _list_summary_values(summary.cells[0], summary.unit, comparison)
             rows.append((summary.name, *_list_cell_keys(comparison, cell), *values))
 
     figure_names = [figure.name for figure in figures]
     rows.sort(key=lambda row: figure_names.index(str(row[0])))
     columns = (*_list_key_columns(comparison), *_SUMMARY_COLUMNS)
-    return with_swept(Table("summary", "figure x cell", columns, tuple(rows)), comparison)
+    return add_swept_columns(Table("summary", "figure x cell", columns, tuple(rows)), comparison)
 
 
-def difference_table(comparison: Comparison, figure_name: str, baseline: Baseline) -> Table:
+def build_difference_table(comparison: Comparison, figure_name: str, baseline: Baseline) -> Table:
     """Build a table with one row per cell and its baseline. Raises UsageError if there is nothing to compare."""
     figure = _find_figure(comparison, figure_name)
     pairs = tuple(baseline.list_pairs())
@@ -127,14 +127,14 @@ def difference_table(comparison: Comparison, figure_name: str, baseline: Baselin
         raise UsageError("no two cells of this comparison differ in that alone; name another baseline")
 
     adjusted_differences = _adjust_p_values(_estimate_differences(comparison, figure, pairs))
-    (summary,) = figures_told(Estimates(comparison.baseline, (figure,), (), adjusted_differences))
+    (summary,) = summarize_metrics(Estimates(comparison.baseline, (figure,), (), adjusted_differences))
     rows: list[tuple[Value, ...]] = []
     for difference in summary.differences:
         values = _list_difference_values(difference, summary.unit, comparison)
         rows.append((summary.name, *_list_cell_keys(comparison, difference.cell), *values))
 
     columns = (*_list_key_columns(comparison), *_DIFFERENCE_COLUMNS)
-    return with_swept(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
+    return add_swept_columns(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
 
 
 def _estimate_differences(
@@ -148,19 +148,21 @@ def _estimate_differences(
             if value is not None:
                 values_by_seed[run.seed] = value
         samples[figure, cell] = values_by_seed
-    return differences(samples, [(figure, cell, baseline) for cell, baseline in pairs], _build_bootstrap(comparison))
+    return compute_differences(
+        samples, [(figure, cell, baseline) for cell, baseline in pairs], _build_bootstrap(comparison)
+    )
 
 
 def _adjust_p_values(estimates: Sequence[Difference]) -> tuple[Difference, ...]:
     """Correct the p-values for multiple comparisons, by Holm's method."""
     p_values = {estimate.cell: estimate.paired.test.p for estimate in estimates if estimate.paired.test is not None}
-    adjusted_p_values = holm(p_values)
+    adjusted_p_values = adjust_by_holm(p_values)
     return tuple(replace(estimate, adjusted_p=adjusted_p_values.get(estimate.cell)) for estimate in estimates)
 
 
 def _find_figure(comparison: Comparison, name: str) -> Compared:
-    known_names = figures_of(comparison.runs)
-    figure = figure_named(name, known_names)
+    known_names = list_metric_names(comparison.runs)
+    figure = parse_metric(name, known_names)
     if isinstance(figure, InvalidValue):
         raise UsageError(f"{figure.message}; {figure.note}".removesuffix("; "))
     if figure.name not in known_names:

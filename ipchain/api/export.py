@@ -7,12 +7,17 @@ table(result, "licences").to_pandas()
 from pathlib import Path
 from typing import Literal, NamedTuple, get_args
 
-from ipchain.api.arguments import one_of
+from ipchain.api.arguments import require_one_of
 from ipchain.api.result import Result, reading_of
 from ipchain.api.table import Table
-from ipchain.report.export import ExportFormat, run_files
-from ipchain.report.register_tables import duties_table, interests_table, licences_table, rights_table
-from ipchain.report.run_tables import packets_table
+from ipchain.report.export import ExportFormat, build_run_export
+from ipchain.report.register_tables import (
+    build_duties_table,
+    build_interests_table,
+    build_licences_table,
+    build_rights_table,
+)
+from ipchain.report.run_tables import build_packets_table
 
 TableName = Literal["rights", "licences", "interests", "duties", "packets"]
 
@@ -29,19 +34,19 @@ def export(result: Result, out: str | Path, *, to: ExportFormat = "csv", force: 
 
     `to` is `csv`, `jsonl`, `parquet`, or `st96` for the registers as WIPO ST.96. `force` replaces other files.
     """
-    files = run_files(*reading_of(result), one_of(to, "format", get_args(ExportFormat)))
+    files = build_run_export(*reading_of(result), require_one_of(to, "format", get_args(ExportFormat)))
     return Exported(tuple(files.write(Path(out), force=force)), tuple(files.notes))
 
 
 def table(result: Result, name: TableName) -> Table:
     """Tabulate each register's final rights, licences, interests or duties, or the packets between ledgers."""
     _, facts = reading_of(result)
-    if one_of(name, "table", get_args(TableName)) == "packets":
-        return Table(packets_table(facts))
+    if require_one_of(name, "table", get_args(TableName)) == "packets":
+        return Table(build_packets_table(facts))
     build_table = {
-        "rights": rights_table,
-        "licences": licences_table,
-        "interests": interests_table,
-        "duties": duties_table,
+        "rights": build_rights_table,
+        "licences": build_licences_table,
+        "interests": build_interests_table,
+        "duties": build_duties_table,
     }[name]
     return Table(build_table(facts.registers.extracts, facts.registers.names))

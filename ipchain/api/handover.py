@@ -11,15 +11,15 @@ from dataclasses import replace
 from itertools import count
 from typing import Any, Final, NamedTuple
 
-from ipchain.api.source_text import NotWritable, source_text
-from ipchain.api.sweep import sweep_overrides
+from ipchain.api.source_text import NotWritable, build_standalone_source
+from ipchain.api.sweep import build_sweep_overrides
 from ipchain.errors import UsageError
-from ipchain.plugins.plugin import Kind, hand_over
+from ipchain.plugins.plugin import Kind, provide_definition
 from ipchain.scenario import model
 from ipchain.scenario.files import CodeAccess
-from ipchain.scenario.loader import cells_of
-from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario.reading.scalars import identifier
+from ipchain.scenario.loader import load_all_cells
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.reading.scalars import parse_identifier
 from ipchain.scenario.sections.faults import Byzantine
 from ipchain.scenario.sections.voters import DRAWN
 
@@ -41,7 +41,7 @@ class Handed(NamedTuple):
     voters: PluginSources = ()
 
 
-NOTHING_HANDED: Final = Handed()
+NO_PLUGINS: Final = Handed()
 
 _KIND_BY_ARGUMENT: Final[Mapping[str, Kind]] = {
     "models": "protocol", "checks": "check", "metrics": "metric", "governance": "governance", "loads": "load",
@@ -52,7 +52,7 @@ _PLACEHOLDER_NUMBERS: Final = count(1)
 _PLACEHOLDER_MESSAGE: Final = "it runs only in the process that handed it over"
 
 
-def is_unwritten(source: bytes) -> bool:
+def is_placeholder_source(source: bytes) -> bool:
     """Return whether this file stands in for a plugin without source code, whose runs cannot be repeated elsewhere."""
     return f"raise RuntimeError('{_PLACEHOLDER_MESSAGE}".encode() in source.replace(b'"', b"'")
 
@@ -77,7 +77,7 @@ class Handover:
             attribute = "plugin"
 
         try:
-            text = source_text(attribute, code)
+            text = build_standalone_source(attribute, code)
         except NotWritable as error:
             # The number makes each placeholder unique, so that a cache of runs does not confuse two of them.
             message = f"{_PLACEHOLDER_MESSAGE}, because {error}"
@@ -85,7 +85,7 @@ class Handover:
 
         file = f"handed/{name}.py"
         source = f"# The {kind} '{name}', as Python handed it over.\n{text}".encode()
-        hand_over(((file, source),), attribute, code)
+        provide_definition(((file, source),), attribute, code)
         self._kinds[name] = kind
         self._files[file] = source
         self.overrides += (f"plugins.{name}.{kind}={file}:{attribute}",)
@@ -97,10 +97,10 @@ class Handover:
 
     def list_activating_overrides(self, scenario: model.Scenario) -> tuple[str, ...]:
         """List overrides that activate the plugins that the scenario does not name. Raises UsageError if ambiguous."""
-        cells = cells_of(scenario, allow_large=True) if self._kinds else ()
+        cells = load_all_cells(scenario, allow_large=True) if self._kinds else ()
         used_names: set[str] = set()
         for cell in cells:
-            for ledger in ledgers_of(cell):
+            for ledger in split_by_ledger(cell):
                 used_names.update(_list_model_names(ledger))
 
         overrides: list[str] = []
@@ -144,7 +144,7 @@ def _compare_plugins(scenario: model.Scenario, kind: Kind, names: list[str]) -> 
         "delay": scenario.network.shape,
     }
     values = [current_models.get(kind, DRAWN), *names]
-    return list(sweep_overrides(scenario, {f"{key}.{field}": values}, allow_large=True))
+    return list(build_sweep_overrides(scenario, {f"{key}.{field}": values}, allow_large=True))
 
 
 def _replace_model(scenario: model.Scenario, kind: Kind, name: str) -> list[str]:
@@ -195,7 +195,7 @@ def _list_named_plugins(argument: str, sources: object) -> Iterator[tuple[str, C
             if type(code).__module__ != "builtins":
                 message += f"; write {type_name}, or partial({type_name}, ...), without calling it"
             raise UsageError(message)
-        if not isinstance(name, str) or not isinstance(identifier(name), str):
+        if not isinstance(name, str) or not isinstance(parse_identifier(name), str):
             raise UsageError(
                 f"{name!r} is no name of letters, digits, '-' and '_'; write {argument}={{'my-name': ...}}"
             )

@@ -17,7 +17,7 @@ from ipchain.office.messages import BlockRecord
 from ipchain.report import tables
 from ipchain.report.tables import Column, Value
 from ipchain.trace import EntryExecuted, Event
-from ipchain.trace.copies import in_full
+from ipchain.trace.copies import expand_copies
 
 _BLOCK_COLUMNS: Final = (
     Column("height", "whole", "place on the ledger, from 1"),
@@ -56,7 +56,7 @@ class Ledger:
         self._blocks = blocks
         self._executed = {
             (event.height, event.index): event
-            for _, event in in_full(records, (office,))
+            for _, event in expand_copies(records, (office,))
             if type(event) is EntryExecuted and event.office == office
         }
 

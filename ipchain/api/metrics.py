@@ -16,11 +16,11 @@ from ipchain.api.table import Table
 from ipchain.metrics.metric import Measurement
 from ipchain.report import tables
 from ipchain.report.comparison.summary import Number
-from ipchain.report.summary import number
+from ipchain.report.summary import to_json_number
 from ipchain.report.tables import Column
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.amounts import format_count
-from ipchain.sentences.moments import figure
+from ipchain.sentences.moments import format_terminal_metric
 
 _COLUMNS: Final = (
     Column("metric", "text", "name of the metric"),
@@ -69,17 +69,17 @@ class Metric:
     @property
     def stats(self) -> Mapping[str, Number | None]:
         """Every statistic of this metric."""
-        return MappingProxyType({stat: self._find_statistic(stat) for stat in ANY_METRIC[self.name].stats})
+        return MappingProxyType({stat: self._find_statistic(stat) for stat in ALL_METRICS[self.name].stats})
 
     @property
     def detail(self) -> Mapping[str, Number]:
         """The default statistic for each office, and during and outside faults, where it can be computed."""
-        return MappingProxyType({name: number(value) for name, value in self._told.detail.items()})
+        return MappingProxyType({name: to_json_number(value) for name, value in self._told.detail.items()})
 
     @property
     def value(self) -> Number | None:
         """The metric's default statistic, which is the first that it supports."""
-        return self._find_statistic(ANY_METRIC[self.name].stat)
+        return self._find_statistic(ALL_METRICS[self.name].stat)
 
     @property
     def median(self) -> Number | None:
@@ -122,22 +122,25 @@ class Metric:
         return self._require_statistic("total")
 
     def _require_statistic(self, stat: str) -> Number | None:
-        supported = ANY_METRIC[self.name].stats
+        supported = ALL_METRICS[self.name].stats
         if stat not in supported:
             raise AttributeError(f"'{self.name}' has no '{stat}'; it has {', '.join(supported)}")
         return self._find_statistic(stat)
 
     def _find_statistic(self, stat: str) -> Number | None:
         value = self._told.stats.get(stat)
-        return None if value is None else number(value)
+        return None if value is None else to_json_number(value)
 
     def __dir__(self) -> list[str]:
-        return sorted((*_COMMON_ATTRIBUTES, *ANY_METRIC[self.name].stats))
+        return sorted((*_COMMON_ATTRIBUTES, *ALL_METRICS[self.name].stats))
 
     def __repr__(self) -> str:
         if not self._told.stats:
             return f"Metric({self.name}: no sample)"
-        statistics = ", ".join(f"{stat} {figure(number(value), self.unit)}" for stat, value in self._told.stats.items())
+        statistics = ", ".join(
+            f"{stat} {format_terminal_metric(to_json_number(value), self.unit)}"
+            for stat, value in self._told.stats.items()
+        )
         return f"Metric({self.name}: {statistics}; {format_count(self.samples, 'sample')})"
 
 

@@ -13,7 +13,7 @@ from typing import Final, Literal
 
 from markupsafe import Markup
 
-from ipchain.api.arguments import native, whole_number
+from ipchain.api.arguments import require_int, to_python_value
 from ipchain.api.errors import NoSuchName
 from ipchain.api.right import owners_told
 from ipchain.api.table import Table
@@ -22,7 +22,7 @@ from ipchain.errors import UsageError, invariant
 from ipchain.experiment.runner import Result
 from ipchain.ledger.block import Block
 from ipchain.metrics.leadership import Leadership
-from ipchain.metrics.legal_calendar import legal_calendar
+from ipchain.metrics.legal_calendar import build_legal_calendar
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.messages import BlockRecord
@@ -31,7 +31,7 @@ from ipchain.problems import InvalidValue
 from ipchain.report import tables
 from ipchain.report.tables import Column, Value
 from ipchain.rights.view import RightView
-from ipchain.scenario.yaml.values import duration
+from ipchain.scenario.yaml.values import parse_duration
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import format_run_time
 from ipchain.trace import BlockCommitted, Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
@@ -208,7 +208,7 @@ class Moment:
         records = [(now, event) for now, event in result.trace.compact if now <= self.at_us]
         running, height = _find_process_state(office, records)
         blocks = result.ledgers[office][:height]
-        legal_date = legal_calendar(result.scenario.calendar, records).on(self.at_us)
+        legal_date = build_legal_calendar(result.scenario.calendar, records).on(self.at_us)
         return OfficeThen(
             office=office,
             at_us=self.at_us,
@@ -245,15 +245,13 @@ class Moment:
 
 def _parse_time(moment: str | int, end_us: Micros) -> Micros:
     if isinstance(moment, str):
-        time_us = duration(moment)
+        time_us = parse_duration(moment)
         if isinstance(time_us, InvalidValue):
             raise UsageError(f"{time_us.message}; {time_us.note}")
     else:
-        number = native(moment)
-        if isinstance(number, float) and isfinite(number):  # a mean or a quantile of times is a float
-            time_us = int(number)
-        else:
-            time_us = whole_number(moment, "a time in us")
+        number = to_python_value(moment)
+        is_float = isinstance(number, float) and isfinite(number)  # a mean or a quantile of times is a float
+        time_us = int(number) if is_float else require_int(moment, "a time in us")
     if not 0 <= time_us <= end_us:
         raise UsageError(f"the run goes from 0 to {format_run_time(end_us)} ({end_us} us); {moment!r} lies outside")
     return time_us

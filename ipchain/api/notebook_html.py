@@ -11,7 +11,7 @@ from markupsafe import Markup
 from ipchain.sentences.visible_text import escape_controls
 
 
-def rendered(template: str, **values: object) -> Markup:
+def render_notebook_html(template: str, **values: object) -> Markup:
     """Render a template, escaping HTML and control characters in the values."""
     return Markup(_build_environment().get_template(template).render(**values))  # noqa: S704 - escaped by its template
 

@@ -12,8 +12,8 @@ from pathlib import Path
 from threading import Event
 from typing import Literal, get_args
 
-from ipchain.api.arguments import one_of, speed_factor, whole_number
-from ipchain.api.handover import NOTHING_HANDED, Handed, PluginSources
+from ipchain.api.arguments import parse_speed, require_int, require_one_of
+from ipchain.api.handover import NO_PLUGINS, Handed, PluginSources
 from ipchain.api.result import Result
 from ipchain.api.scenario import Scenario, load, with_handed
 from ipchain.experiment import runner
@@ -24,13 +24,13 @@ from ipchain.report import progress as progress_output
 from ipchain.report.provenance import Stopwatch
 from ipchain.scenario import model
 
-Playable = Scenario | model.Scenario | str | Path | Mapping[str, object]
+ScenarioInput = Scenario | model.Scenario | str | Path | Mapping[str, object]
 """A loaded scenario, or anything that `load` accepts."""
 
 Speed = Fraction | float | Literal["max"]
 """The speed of a live run, as a multiple of real time."""
 
-Watching = bool | Callable[[Progress], None] | None
+RunProgress = bool | Callable[[Progress], None] | None
 """True prints progress; a function is called about 200 times per run."""
 
 
@@ -39,12 +39,12 @@ class _Abandoned(Exception):
 
 
 def run(
-    scenario: Playable,
+    scenario: ScenarioInput,
     *,
     seed: int | None = None,
     signatures: Signatures = "ideal",
     strict: bool = False,
-    progress: Watching = None,
+    progress: RunProgress = None,
     wall_time_us: Micros | None = None,
     keep_messages: bool = True,
     transport: Transport = "simulated",
@@ -77,26 +77,26 @@ def run(
     with _open_progress_display(progress) as on_progress:
         result = runner.run(
             loaded.value,
-            seed=None if seed is None else whole_number(seed, "a seed"),
-            signatures=one_of(signatures, "signatures", get_args(Signatures)),
+            seed=None if seed is None else require_int(seed, "a seed"),
+            signatures=require_one_of(signatures, "signatures", get_args(Signatures)),
             strict=bool(strict),
             progress=on_progress,
             wall_time_us=None if wall_time_us is None else int(wall_time_us),
             keep_messages=bool(keep_messages),
-            transport=one_of(transport, "transport", get_args(Transport)),
-            speed="max" if speed == "max" else speed_factor(speed),
+            transport=require_one_of(transport, "transport", get_args(Transport)),
+            speed="max" if speed == "max" else parse_speed(speed),
         )
     command = f"ipchain.run({loaded.name!r}, seed={result.seed})"
     return Result(result, stopwatch.invocation(command), allow_large=loaded.allow_large)
 
 
 async def arun(
-    scenario: Playable,
+    scenario: ScenarioInput,
     *,
     seed: int | None = None,
     signatures: Signatures = "ideal",
     strict: bool = False,
-    progress: Watching = None,
+    progress: RunProgress = None,
     wall_time_us: Micros | None = None,
     keep_messages: bool = True,
     transport: Transport = "simulated",
@@ -145,7 +145,7 @@ async def arun(
         raise
 
 
-def asked_of(scenario: Playable, *, allow_code: bool = False, handed: Handed = NOTHING_HANDED) -> Scenario:
+def asked_of(scenario: ScenarioInput, *, allow_code: bool = False, handed: Handed = NO_PLUGINS) -> Scenario:
     """Load the scenario if necessary, and add the plugins. Raises ScenarioError, UsageError and ComputerError."""
     match scenario:
         case Scenario():
@@ -168,10 +168,10 @@ def _make_cancellable(stop: Event, on_progress: Callable[[Progress], None] | Non
     return report_progress
 
 
-def _open_progress_display(progress: Watching) -> AbstractContextManager[Callable[[Progress], None] | None]:
+def _open_progress_display(progress: RunProgress) -> AbstractContextManager[Callable[[Progress], None] | None]:
     if callable(progress):
         return nullcontext(progress)
     if not progress:
         return nullcontext(None)
-    display = progress_output.bar if sys.stdout.isatty() else progress_output.plain_lines
+    display = progress_output.show_run_bar if sys.stdout.isatty() else progress_output.show_run_lines
     return display(sys.stdout, "running")

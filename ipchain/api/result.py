@@ -16,18 +16,24 @@ import msgspec
 from markupsafe import Markup, escape
 from msgspec.structs import replace
 
-from ipchain.answers.asking import Offers, answer_to, kind_of, offers_of, question_from
-from ipchain.answers.causes import Causes, causes_of
+from ipchain.answers.asking import (
+    Offers,
+    answer_question,
+    build_question,
+    list_answerable_questions,
+    parse_question_kind,
+)
+from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.answers.model import Answer, Asked, Rerun
 from ipchain.answers.what_changed import WhatChanged
 from ipchain.answers.what_changed import what_changed as compare_answers
-from ipchain.api.arguments import need_matplotlib, one_of
+from ipchain.api.arguments import require_matplotlib, require_one_of
 from ipchain.api.errors import DoesNotHold
 from ipchain.api.governance import Governance
 from ipchain.api.ledger import Ledger
 from ipchain.api.metrics import Metrics
 from ipchain.api.moment import Moment, seat_of, seats_of
-from ipchain.api.notebook_html import rendered
+from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.right import Right, right_of
 from ipchain.api.scenario import Scenario
 from ipchain.api.table import Table
@@ -35,7 +41,7 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.diagram.model import Diagram
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment import runner
-from ipchain.experiment.explanation import explanation
+from ipchain.experiment.explanation import explain_violation
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Ended, Signatures
 from ipchain.metrics.metric import Measurement
@@ -47,21 +53,28 @@ from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.stored import StoredFacts
 from ipchain.report.data.story import Story, gather_story
-from ipchain.report.folder import point_latest, ready
-from ipchain.report.markdown import ENDED, VERDICTS, answer_lines, expected, headword, how_many_hold
-from ipchain.report.page.ledgers import ledgers_page
-from ipchain.report.page.render import page
-from ipchain.report.page.scorecard import STREAMS, name_of, value_of
+from ipchain.report.folder import point_latest, prepare_runs_folder
+from ipchain.report.markdown import (
+    EARLY_END_MESSAGES,
+    VERDICT_LABELS,
+    describe_check_counts,
+    describe_expectations,
+    format_verdict,
+    list_answer_lines,
+)
+from ipchain.report.page.ledgers import render_ledgers_page
+from ipchain.report.page.render import render_run_page
+from ipchain.report.page.scorecard import STREAMS, format_indicator_value, name_indicator
 from ipchain.report.page.sections import Reader
-from ipchain.report.page.story import MOST_CAPTIONS, outcome_of
+from ipchain.report.page.story import MAX_STORY_ROWS, classify_outcome
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.report.provenance import Invocation, Provenance, provenance, reproduce_run
-from ipchain.report.run_files import file_run
-from ipchain.report.summary import WORDS, CheckWord, Judged, Summary, made_from, summarise
+from ipchain.report.provenance import Invocation, Provenance, encode_provenance, format_command_for_summary
+from ipchain.report.run_files import write_run_folder
+from ipchain.report.summary import WORD_BY_FINDING, CheckWord, Judged, Summary, collect_run_inputs, summarise
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.sentences.catalogue import Language, language_of, or_english
+from ipchain.sentences.catalogue import Language, language_or_english, parse_language
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.trace import Trace
 
@@ -106,7 +119,7 @@ class Page:
     def _repr_html_(self) -> Markup:
         # The sandbox blocks the page's script, which reading does not need. The page must arrive byte for byte, because
         # its content security policy allows the style by hash.
-        return rendered("page.html.j2", html=escape(self.html))
+        return render_notebook_html("page.html.j2", html=escape(self.html))
 
 
 _SCORECARD_COLUMNS: Final = (
@@ -126,16 +139,16 @@ def scorecard_table(dossier: RunData) -> Table:
 
 
 def _build_scorecard(data: RunData) -> tables.Table:
-    return tables.Table("scorecard", "indicator x run", _SCORECARD_COLUMNS, tuple(_rows(data)))
+    return tables.Table("scorecard", "indicator x run", _SCORECARD_COLUMNS, tuple(_build_scorecard_rows(data)))
 
 
-def _rows(data: RunData) -> Iterator[tuple[Value, ...]]:
+def _build_scorecard_rows(data: RunData) -> Iterator[tuple[Value, ...]]:
     say = SectionLocalizer("en", "scorecard")
     for indicator in sorted(data.scorecard, key=lambda indicator: STREAMS.index(indicator.stream)):
         # Non-breaking spaces would hinder searches in a table.
-        value = value_of(indicator, say).replace("\N{NO-BREAK SPACE}", " ")
+        value = format_indicator_value(indicator, say).replace("\N{NO-BREAK SPACE}", " ")
         short_name = f"{indicator.id}:{indicator.of}" if indicator.of else indicator.id
-        title = name_of(indicator, say)
+        title = name_indicator(indicator, say)
         target = say(f"{indicator.id}-target")
         yield indicator.stream, short_name, title, value, target, indicator.word, indicator.evidence
 
@@ -155,23 +168,23 @@ def result_shown(story: Story | None, summary: Summary) -> Markup:
     step_markers = []
     fault_bars = []
     if story:
-        for step in story.steps[:MOST_CAPTIONS]:
+        for step in story.steps[:MAX_STORY_ROWS]:
             if step.due_us is not None:
                 position = 100 * step.due_us / end_us
-                step_markers.append((position, outcome_of(step.outcome)[1]))
+                step_markers.append((position, classify_outcome(step.outcome)[1]))
         for fault in story.faults:
             if fault.began_us is not None:
                 duration_us = (fault.ended_us or end_us) - fault.began_us
                 fault_bars.append((100 * fault.began_us / end_us, 100 * duration_us / end_us, fault.say.en))
 
-    return rendered(
+    return render_notebook_html(
         "result.html.j2",
         summary=summary,
-        answer=list(answer_lines(summary)),
-        verdict=headword(summary),
-        counts=expected(summary),
-        ended=ENDED.get(summary.ended, ""),
-        checks=[(VERDICTS[check.verdict], check) for check in listed_checks],
+        answer=list(list_answer_lines(summary)),
+        verdict=format_verdict(summary),
+        counts=describe_expectations(summary),
+        ended=EARLY_END_MESSAGES.get(summary.ended, ""),
+        checks=[(VERDICT_LABELS[check.verdict], check) for check in listed_checks],
         silent=len(summary.checks) - len(listed_checks),
         steps=step_markers,
         faults=fault_bars,
@@ -182,21 +195,21 @@ def result_shown(story: Story | None, summary: Summary) -> Markup:
 
 def _describe_failure(summary: Summary, reproduce: str) -> Iterator[str]:
     origin = summary.made_from
-    yield from answer_lines(summary)
-    verdict = f"{VERDICTS[summary.verdict]}: {how_many_hold(summary)}."
+    yield from list_answer_lines(summary)
+    verdict = f"{VERDICT_LABELS[summary.verdict]}: {describe_check_counts(summary)}."
     yield escape_controls(f"{origin.scenario}, seed {origin.seed}: {verdict}")
-    if summary.ended in ENDED:
-        yield ENDED[summary.ended]
+    if summary.ended in EARLY_END_MESSAGES:
+        yield EARLY_END_MESSAGES[summary.ended]
     for check in summary.checks:
         if check.needs_attention:
-            yield from _check(check)
+            yield from _describe_check(check)
     yield escape_controls(f"Reproduce: {reproduce}")
 
 
-def _check(check: Judged) -> Iterator[str]:
+def _describe_check(check: Judged) -> Iterator[str]:
     severity = " (should)" if check.severity == "should" else ""
     line = f" (line {check.line})" if check.line else ""
-    yield escape_controls(f"  {VERDICTS[check.verdict]}{severity}  {check.id}: {check.observed}{line}")
+    yield escape_controls(f"  {VERDICT_LABELS[check.verdict]}{severity}  {check.id}: {check.observed}{line}")
     yield escape_controls(f"    required: {check.required}")
 
 
@@ -268,17 +281,17 @@ class Result:
         if self._played.scenario.part_of is not None:
             raise UsageError("this is one of several ledgers; ask the whole run")
         if value is None and not (slots or but_for or why):
-            return offers_of(self._facts, _format_ask_call, kind and kind_of(str(kind)))
+            return list_answerable_questions(self._facts, _format_ask_call, kind and parse_question_kind(str(kind)))
         changes = but_for if isinstance(but_for, list | tuple) else [str(but_for)]
-        question = question_from(self._played.scenario, kind_of(str(kind)), value, slots, changes)
-        return answer_to(self._facts, question, searches=why)
+        question = build_question(self._played.scenario, parse_question_kind(str(kind)), value, slots, changes)
+        return answer_question(self._facts, question, searches=why)
 
     # ---- verdicts --------------------------------------------------------------------------------
 
     @property
     def verdict(self) -> CheckWord:
         """The verdict over all required checks: `holds`, `does-not-hold` or `not-tested`."""
-        return WORDS[self._played.finding]
+        return WORD_BY_FINDING[self._played.finding]
 
     @property
     def finding(self) -> Finding:
@@ -345,7 +358,7 @@ class Result:
     def provenance(self) -> Provenance:
         """Where, when and with what the run was made. Only the folder of a saved run has the hashes of its files."""
         scenario = self._played.scenario
-        provenance_json = provenance(
+        provenance_json = encode_provenance(
             self._making,
             scenario_path=scenario.path,
             seed=self.seed,
@@ -359,7 +372,7 @@ class Result:
         """The command that repeats this run. Plugins that were passed from Python exist only in its saved folder."""
         scenario = self._played.scenario
         path = str(self._path) if self._path and scenario.code.handed else scenario.path
-        command = reproduce_run(self._summary, path)
+        command = format_command_for_summary(self._summary, path)
         return f"{command} --allow-large" if self._allow_large else command
 
     @property
@@ -406,37 +419,37 @@ class Result:
     @cached_property
     def expectations(self) -> Table:
         """One row for each check: what was required, what was observed."""
-        return Table(run_tables.expectations_table(self._summary))
+        return Table(run_tables.build_expectations_table(self._summary))
 
     @cached_property
     def requests(self) -> Table:
         """One row for each request, of steps and of the background load."""
-        return Table(run_tables.on_every_ledger(run_tables.requests_table, self._facts))
+        return Table(run_tables.build_table_across_ledgers(run_tables.build_requests_table, self._facts))
 
     @cached_property
     def events(self) -> Table:
         """One row for each event of the trace."""
-        return Table(run_tables.events_table(self._facts))
+        return Table(run_tables.build_events_table(self._facts))
 
     @cached_property
     def offices(self) -> Table:
         """One row for each office: its votes and voting power, its activity, and the faults that it suffered."""
-        return Table(run_tables.on_every_ledger(office_tables.offices_table, self._facts))
+        return Table(run_tables.build_table_across_ledgers(office_tables.build_offices_table, self._facts))
 
     @cached_property
     def series(self) -> Table:
         """One row for each office and second: lag, backlog, submitted, final, messages, leader."""
-        return Table(run_tables.on_every_ledger(office_tables.series_table, self._facts))
+        return Table(run_tables.build_table_across_ledgers(office_tables.build_series_table, self._facts))
 
     @cached_property
     def votes(self) -> Table:
         """One row for each ballot."""
-        return Table(run_tables.on_every_ledger(run_tables.votes_table, self._facts))
+        return Table(run_tables.build_table_across_ledgers(run_tables.build_votes_table, self._facts))
 
     @cached_property
     def decisions(self) -> Table:
         """One row for each motion, with its outcome."""
-        return Table(run_tables.on_every_ledger(run_tables.decisions_table, self._facts))
+        return Table(run_tables.build_table_across_ledgers(run_tables.build_decisions_table, self._facts))
 
     @cached_property
     def scorecard(self) -> Table:
@@ -449,7 +462,7 @@ class Result:
         for name, ledger in self._facts.parts.items():
             data = collect_run_data(ledger.result, summarise(ledger.result, origin, None, ledger), run=ledger)
             scorecards[name] = _build_scorecard(data)
-        return Table(tables.of_ledgers(scorecards))
+        return Table(tables.merge_ledger_tables(scorecards))
 
     @cached_property
     def governance(self) -> Governance:
@@ -483,11 +496,11 @@ class Result:
         Nothing is written: `result.report().save("cable-cut.html")` does that.
         """
         if self._played.parts:
-            language = language_of(lang) if lang else or_english(self._played.scenario.language)
+            language = parse_language(lang) if lang else language_or_english(self._played.scenario.language)
             data = collect_ledgers_data(self._facts, self._summary, language, self._diagram)
-            return Page(ledgers_page(data, language, reader, None), language)
-        language = language_of(lang) if lang else self._run_data.language
-        return Page(page(replace(self._run_data, diagram=self._diagram), language, reader), language)
+            return Page(render_ledgers_page(data, language, reader, None), language)
+        language = parse_language(lang) if lang else self._run_data.language
+        return Page(render_run_page(replace(self._run_data, diagram=self._diagram), language, reader), language)
 
     def plot(self, kind: Literal["timeline", "distribution"] = "timeline", *, by: str | None = None) -> "Figure":
         """Plot each request's time to final: over the run, with its faults, or as a distribution.
@@ -495,12 +508,14 @@ class Result:
         `by` is a column of `requests`, such as `verb`, or "" for one series. Raises UsageError, and ComputerError
         without Matplotlib.
         """
-        need_matplotlib()
+        require_matplotlib()
         from ipchain.api.plots.of_run import plot_run  # noqa: PLC0415 - an optional dependency
 
         requests = self.requests
         faults = [(span.from_us, span.until_us) for span in self._facts.faults]
-        return plot_run(requests, faults, self.ended_at_us, one_of(kind, "kind", ("timeline", "distribution")), by)
+        return plot_run(
+            requests, faults, self.ended_at_us, require_one_of(kind, "kind", ("timeline", "distribution")), by
+        )
 
     @property
     def path(self) -> Path | None:
@@ -516,9 +531,11 @@ class Result:
         if self._played.scenario.part_of is not None:
             raise UsageError("this is one of several ledgers; save the whole run, whose folder has them all")
         root = Path(runs)
-        ready(root)
-        language = language_of(lang) if lang else None
-        saved = file_run(self._played, root, self._making, keep_trace=True, language=language, causes=self._causes)
+        prepare_runs_folder(root)
+        language = parse_language(lang) if lang else None
+        saved = write_run_folder(
+            self._played, root, self._making, keep_trace=True, language=language, causes=self._causes
+        )
         point_latest(root, saved.folder.name)
         self._path = saved.folder
         return saved.folder
@@ -529,7 +546,7 @@ class Result:
     def _summary(self) -> Summary:
         return summarise(
             self._played,
-            made_from(self._played, dump_resolved_yaml(self._played.scenario).encode()),
+            collect_run_inputs(self._played, dump_resolved_yaml(self._played.scenario).encode()),
             None,
             self._facts,
             self._causes,
@@ -537,7 +554,7 @@ class Result:
 
     @cached_property
     def _causes(self) -> Causes:
-        return causes_of(self._facts)
+        return find_all_causes(self._facts)
 
     @cached_property
     def _facts(self) -> RunFacts:
@@ -545,7 +562,7 @@ class Result:
 
     @cached_property
     def _diagram(self) -> Diagram | None:
-        return explanation(self._played)
+        return explain_violation(self._played)
 
     @cached_property
     def _story(self) -> Story:
@@ -577,8 +594,8 @@ def explain(result: Result, check: str = "") -> Diagram | None:
     """
     if not check:
         return result._diagram  # noqa: SLF001 - beside its class
-    one_of(check, "check", tuple(verdict.id for verdict in result.verdicts))
-    return explanation(result._played, check)  # noqa: SLF001 - beside its class
+    require_one_of(check, "check", tuple(verdict.id for verdict in result.verdicts))
+    return explain_violation(result._played, check)  # noqa: SLF001 - beside its class
 
 
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:

@@ -16,26 +16,34 @@ from textwrap import dedent
 
 from markupsafe import Markup
 
-from ipchain.api.arguments import native, whole_number
+from ipchain.api.arguments import require_int, to_python_value
 from ipchain.api.handover import Handed, Handover, PluginSources
-from ipchain.api.notebook_html import rendered
-from ipchain.api.scenario_data import data_of, yaml_of
-from ipchain.api.sweep import sweep_overrides
+from ipchain.api.notebook_html import render_notebook_html
+from ipchain.api.scenario_data import format_scenario_yaml, to_yaml_data
+from ipchain.api.sweep import build_sweep_overrides
 from ipchain.errors import UsageError
 from ipchain.names import Micros
-from ipchain.problems import IGNORED, Problem, ScenarioError
+from ipchain.problems import IGNORED_OPTION_CODE, Problem, ScenarioError
 from ipchain.scenario import model
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import IN_CODE, CodeAccess, ScenarioSource, ScenarioText, find, in_code, in_memory
-from ipchain.scenario.loader import cell_of, cells_of, text_of
+from ipchain.scenario.files import (
+    GENERATED_SCENARIO_PATH,
+    CodeAccess,
+    ScenarioSource,
+    ScenarioText,
+    find_scenario,
+    make_source_from_code,
+    make_source_in_memory,
+)
 from ipchain.scenario.loader import load as load_value
+from ipchain.scenario.loader import load_all_cells, load_cell, to_scenario_text
 from ipchain.scenario.loader import load_text as load_again
-from ipchain.scenario.parts import models_of
+from ipchain.scenario.parts import format_consensus_models
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.yaml.writing import one_line
+from ipchain.scenario.yaml.writing import format_inline_yaml
 
-Plain = str | int | float | bool
+Scalar = str | int | float | bool
 """A single value of a setting. Durations, shares and the like are text with their unit: `"1 %"`, `"30 s"`."""
 
 _PUBLIC_NAMES = (
@@ -130,7 +138,7 @@ class Scenario:
         comparison = self._value.compare
         if comparison is None:
             return {}
-        values = cells_of(self._value, allow_large=self._allow_large)
+        values = load_all_cells(self._value, allow_large=self._allow_large)
         return {
             cell.name: Scenario(value, allow_large=self._allow_large)
             for cell, value in zip(comparison.cells, values, strict=True)
@@ -150,7 +158,7 @@ class Scenario:
 
     # ---- modified copies ---------------------------------------------------------------------------
 
-    def set(self, path: str, value: Plain | Sequence[Plain]) -> "Scenario":
+    def set(self, path: str, value: Scalar | Sequence[Scalar]) -> "Scenario":
         """Return a copy with one key changed, as `--set path=value` would change it.
 
         Raises ScenarioError if the changed scenario is invalid, and UsageError for a malformed path.
@@ -158,10 +166,10 @@ class Scenario:
         if not path.strip() or "=" in path:
             raise UsageError(f"'{path}' is no path of keys: write set('network.loss', '1 %')")
 
-        text = text_of(self._value, allow_large=self._allow_large)
+        text = to_scenario_text(self._value, allow_large=self._allow_large)
         changed = _reload(replace(text, overrides=(*text.overrides, f"{path}={_format_override_value(value)}")))
         if self._value.cell:
-            changed = cell_of(text_of(changed, allow_large=self._allow_large), self._value.cell)
+            changed = load_cell(to_scenario_text(changed, allow_large=self._allow_large), self._value.cell)
         if path.strip() != "seed" and changed.seed != self._value.seed:
             # Keep a seed that was passed as an argument, as the command line keeps one given beside `--set`.
             changed = replace(changed, seed=self._value.seed)
@@ -188,14 +196,14 @@ class Scenario:
             else:
                 values = {"consensus.model": [self._value.consensus.name]}
 
-        overrides = list(sweep_overrides(self._value, values or {}, allow_large=self._allow_large))
+        overrides = list(build_sweep_overrides(self._value, values or {}, allow_large=self._allow_large))
         seed_list = self._seeds if seeds is None else _parse_seeds(seeds)
         if seed_list:
             overrides.append(f"compare.seeds={_format_seeds(seed_list)}")
         if metrics:
             metric_names = [metrics] if isinstance(metrics, str) else metrics
-            overrides.append(f"compare.metrics={one_line(data_of(metric_names))}")
-        text = text_of(self._value, allow_large=self._allow_large)
+            overrides.append(f"compare.metrics={format_inline_yaml(to_yaml_data(metric_names))}")
+        text = to_scenario_text(self._value, allow_large=self._allow_large)
         changed = _reload(replace(text, overrides=(*text.overrides, *overrides)))
         return Scenario(replace(changed, seed=self._value.seed), allow_large=self._allow_large)
 
@@ -211,14 +219,14 @@ class Scenario:
     # ---- display -----------------------------------------------------------------------------------
 
     def __repr__(self) -> str:
-        summary = f"{self.name}: {len(self.offices)} offices, {models_of(self._value)}"
+        summary = f"{self.name}: {len(self.offices)} offices, {format_consensus_models(self._value)}"
         if not self.compares:
             return f"Scenario({summary}, seed {self.seed})"
         assert self._value.compare is not None
         return f"Scenario({self.name}: {len(self._value.compare.cells)} cells, {len(self.seeds)} seeds)"
 
     def _repr_html_(self) -> Markup:
-        return rendered("scenario.html.j2", scenario=self, told=self.explain())
+        return render_notebook_html("scenario.html.j2", scenario=self, told=self.explain())
 
     def __dir__(self) -> list[str]:
         return list(_PUBLIC_NAMES)
@@ -248,7 +256,7 @@ def load(
     `allow_code` permits running the Python files that the scenario names. `models`, `checks`, `metrics`, `governance`,
     `loads`, `delays`, `liars` and `voters` take your own classes and functions as plugins (docs/plugins.md).
     """
-    seed = None if seed is None else whole_number(seed, "a seed")
+    seed = None if seed is None else require_int(seed, "a seed")
     if isinstance(overrides, str):
         overrides = [overrides]
     overrides = [str(override) for override in overrides]
@@ -256,7 +264,7 @@ def load(
     code_access = handover.extend_access(CodeAccess(allows_all=allow_code is True))
 
     value = load_value(
-        _found(name_or_path),
+        _find_source(name_or_path),
         seed=seed,
         overrides=[*handover.overrides, *overrides],
         allow_large=allow_large,
@@ -282,10 +290,10 @@ def load_text(
     untrusted. The other arguments are those of `load`. Raises ScenarioError, and UsageError for an invalid name.
     """
     attachments = {file: _as_bytes(content) for file, content in (files or {}).items()}
-    source = in_memory(name, _as_bytes(text), attachments)
+    source = make_source_in_memory(name, _as_bytes(text), attachments)
     value = load_value(
         source,
-        seed=None if seed is None else whole_number(seed, "a seed"),
+        seed=None if seed is None else require_int(seed, "a seed"),
         overrides=[overrides] if isinstance(overrides, str) else overrides,
         allow_large=allow_large,
         code=source.code,
@@ -302,20 +310,20 @@ def _as_bytes(content: object) -> bytes:
     raise UsageError(f"load_text takes contents, as text or bytes, and no {type(content).__name__}")
 
 
-def _found(name_or_content: str | Path | Mapping[str, object]) -> ScenarioSource:
+def _find_source(name_or_content: str | Path | Mapping[str, object]) -> ScenarioSource:
     if isinstance(name_or_content, Mapping):
-        name_or_content = yaml_of(name_or_content)
+        name_or_content = format_scenario_yaml(name_or_content)
     if isinstance(name_or_content, str) and (
         "\n" in name_or_content.strip() or name_or_content.lstrip().startswith("{ipchain:")
     ):
-        return in_code(dedent(name_or_content).encode(errors="surrogatepass"))
-    return find(str(fspath(name_or_content)))
+        return make_source_from_code(dedent(name_or_content).encode(errors="surrogatepass"))
+    return find_scenario(str(fspath(name_or_content)))
 
 
 def _parse_seeds(seeds: Iterable[int], label: str = "'seeds'") -> tuple[int, ...]:
-    if not isinstance(native(seeds), Iterable):
+    if not isinstance(to_python_value(seeds), Iterable):
         raise UsageError(f"{label} takes several seeds, such as range(1, 31); {seeds!r} is not")
-    distinct_seeds = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in seeds))
+    distinct_seeds = tuple(dict.fromkeys(require_int(seed, "a seed", 0) for seed in seeds))
     if not distinct_seeds:
         raise UsageError("a seed is a whole number from 0; none was given")
     return distinct_seeds
@@ -345,10 +353,10 @@ def _apply_overrides(scenario: Scenario, overrides: Sequence[str], code_access: 
     if not overrides and (code_access == value.code or not value.plugins):
         return scenario
 
-    text = text_of(value, allow_large=scenario.allow_large)
+    text = to_scenario_text(value, allow_large=scenario.allow_large)
     changed = _reload(replace(text, overrides=(*text.overrides, *overrides), code=code_access))
     if value.cell:
-        changed = cell_of(text_of(changed, allow_large=scenario.allow_large), value.cell)
+        changed = load_cell(to_scenario_text(changed, allow_large=scenario.allow_large), value.cell)
     seeds = scenario.seeds if scenario.compares else ()
     return Scenario(replace(changed, seed=value.seed), allow_large=scenario.allow_large, seeds=seeds)
 
@@ -361,9 +369,9 @@ def _reload(text: ScenarioText) -> model.Scenario:
     try:
         return load_again(text, _log_ignored)
     except ScenarioError:
-        if not text.code.reads_disk or (text.path != IN_CODE and not _is_unchanged(text)):
+        if not text.code.reads_disk or (text.path != GENERATED_SCENARIO_PATH and not _is_unchanged(text)):
             raise
-        source = in_code(text.source) if text.path == IN_CODE else text.path
+        source = make_source_from_code(text.source) if text.path == GENERATED_SCENARIO_PATH else text.path
         return load_value(
             source, overrides=text.overrides, allow_large=text.allow_large, code=text.code, on_advice=_log_ignored
         )
@@ -372,20 +380,20 @@ def _reload(text: ScenarioText) -> model.Scenario:
 def _log_ignored(advice: Sequence[Problem]) -> None:
     """Log the settings that have no effect. `warnings.warn` would stop a program that treats warnings as errors."""
     for problem in advice:
-        if problem.code == IGNORED:
+        if problem.code == IGNORED_OPTION_CODE:
             logging.getLogger("ipchain").warning("%s", problem.text())
 
 
 def _is_unchanged(text: ScenarioText) -> bool:
     try:
-        return find(text.path).raw == text.source
+        return find_scenario(text.path).raw == text.source
     except UsageError:
         return False
 
 
 def _format_override_value(value: object) -> str:
     """Format the value on one line, in the syntax of a scenario file."""
-    value = native(value)
+    value = to_python_value(value)
     match value:
         case bool():
             return "yes" if value else "no"

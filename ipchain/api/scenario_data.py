@@ -7,21 +7,21 @@ from numbers import Number
 from pathlib import PurePath
 from typing import Final
 
-from ipchain.api.arguments import native
+from ipchain.api.arguments import to_python_value
 from ipchain.errors import UsageError
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.yaml.guard import MOST_DEPTH
-from ipchain.scenario.yaml.writing import Data, yaml_text
+from ipchain.scenario.yaml.guard import MAX_NESTING_DEPTH
+from ipchain.scenario.yaml.writing import YamlData, format_yaml_document
 
 _DEFAULTS: Final = {"ipchain": 1, "title": "A scenario written in Python"}
 
 
-def data_of(value: object, depth: int = 0) -> Data:
+def to_yaml_data(value: object, depth: int = 0) -> YamlData:
     """Convert a value to nested lists, dicts and strings. A key whose value is None is left out. Raises UsageError."""
-    if depth > MOST_DEPTH:
-        raise UsageError(f"this value is nested more than {MOST_DEPTH} levels deep, or contains itself")
+    if depth > MAX_NESTING_DEPTH:
+        raise UsageError(f"this value is nested more than {MAX_NESTING_DEPTH} levels deep, or contains itself")
 
-    value = native(value)
+    value = to_python_value(value)
     match value:
         case bool():
             return "yes" if value else "no"
@@ -34,18 +34,18 @@ def data_of(value: object, depth: int = 0) -> Data:
         case str() | Number() | date():
             return str(value)
         case Mapping():
-            return {str(key): data_of(child, depth + 1) for key, child in value.items() if child is not None}
+            return {str(key): to_yaml_data(child, depth + 1) for key, child in value.items() if child is not None}
         case set() | frozenset():
-            return sorted((data_of(element, depth + 1) for element in value), key=str)
+            return sorted((to_yaml_data(element, depth + 1) for element in value), key=str)
         case Iterable() if not isinstance(value, bytes):
-            return [data_of(element, depth + 1) for element in value]
+            return [to_yaml_data(element, depth + 1) for element in value]
         case _:
             raise UsageError(f"{value!r} is no value of a scenario; write a number, a list, or text such as '30 s'")
 
 
-def yaml_of(scenario: Mapping[str, object]) -> str:
+def format_scenario_yaml(scenario: Mapping[str, object]) -> str:
     """Format a mapping as a scenario file. The keys `ipchain` and `title` have defaults. Raises UsageError."""
     defaults = {"ipchain": 1} if "extends" in scenario else _DEFAULTS
-    data = data_of({**defaults, **scenario})
+    data = to_yaml_data({**defaults, **scenario})
     assert isinstance(data, dict)
-    return yaml_text(data)
+    return format_yaml_document(data)

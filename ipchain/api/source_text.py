@@ -31,7 +31,7 @@ class NotWritable(Exception):
     """Part of a definition has no source code, or is a value that cannot be written as code. The message says which."""
 
 
-def source_text(name: str, definition: object) -> str:
+def build_standalone_source(name: str, definition: object) -> str:
     """Build the text of a file that binds `name` to this definition. Raises NotWritable."""
     writer = _Writer()
     try:

@@ -53,14 +53,14 @@ def _read_runs(folder: Path) -> Iterator[tables.Table]:
 
     if is_comparison(folder):
         comparison = read_comparison(folder)
-        table = comparison_tables.runs_table(comparison)
+        table = comparison_tables.build_runs_table(comparison)
         names = [f"{folder.name}/{run.cell}/{run.seed}" for run in comparison.runs]
         scenario_column = Column("scenario", "text", "name of the scenario")
         rows = tuple((name, comparison.scenario.name, *row) for name, row in zip(names, table.rows, strict=True))
         yield tables.Table("runs", "run", (_RUN_COLUMN, scenario_column, *table.columns), rows)
         return
 
-    table = run_tables.runs_table(read_summary(folder))
+    table = run_tables.build_runs_table(read_summary(folder))
     ResultFolder(folder).read("scenario.resolved.yaml", bytes)  # no row needs it, but the run is damaged without it
     yield tables.Table("runs", "run", (_RUN_COLUMN, *table.columns), tuple((folder.name, *row) for row in table.rows))
 

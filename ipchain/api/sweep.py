@@ -8,17 +8,17 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import count, product
 from math import prod
 
-from ipchain.api.scenario_data import data_of
+from ipchain.api.scenario_data import to_yaml_data
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.swept import written
+from ipchain.experiment.comparisons.swept import read_stated_settings
 from ipchain.problems import ScenarioError, has_errors
 from ipchain.scenario import model
 from ipchain.scenario.reading.binding import ALIASES
-from ipchain.scenario.sections.comparison import MOST_CELLS, MOST_COMBINATIONS
-from ipchain.scenario.yaml.writing import Data, one_line
+from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS
+from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 
 
-def sweep_overrides(
+def build_sweep_overrides(
     scenario: model.Scenario, values: Mapping[str, Iterable[object]], *, allow_large: bool
 ) -> Iterator[str]:
     """Yield the overrides that vary each path over its values. Raises UsageError and ScenarioError."""
@@ -27,22 +27,22 @@ def sweep_overrides(
     values_by_path = {_resolve_alias(str(path)): _parse_values(path, choices) for path, choices in values.items()}
 
     cell_count = prod(map(len, values_by_path.values()))
-    if cell_count > MOST_COMBINATIONS:
-        raise UsageError(f"{cell_count:,} combinations are more than {MOST_COMBINATIONS:,}")
-    if cell_count > MOST_CELLS and not allow_large:
-        raise UsageError(f"{cell_count:,} cells are more than {MOST_CELLS}; sweep less, or load with allow_large=True")
+    if cell_count > MAX_COMBINATIONS:
+        raise UsageError(f"{cell_count:,} combinations are more than {MAX_COMBINATIONS:,}")
+    if cell_count > MAX_CELLS and not allow_large:
+        raise UsageError(f"{cell_count:,} cells are more than {MAX_CELLS}; sweep less, or load with allow_large=True")
 
     existing_axes = {axis.key for axis in scenario.compare.axes} if scenario.compare else set()
     for key in dict.fromkeys(path.partition(".")[0] for path in values_by_path):
         if key in existing_axes:
             raise UsageError(f"'{key}' varies already; name all its paths in one sweep")
         paths = [path for path in values_by_path if path.partition(".")[0] == key]
-        variants: dict[str, Data] = {}
+        variants: dict[str, YamlData] = {}
         for combination in product(*(values_by_path[path] for path in paths)):
             variant = _build_variant(scenario, key, dict(zip(paths, combination, strict=True)))
             variants[_name_variant(combination, variants)] = variant
-        yield f"variants.{key}={one_line(variants)}"
-        yield f"compare.axes.{key}={one_line([*variants])}"
+        yield f"variants.{key}={format_inline_yaml(variants)}"
+        yield f"compare.axes.{key}={format_inline_yaml([*variants])}"
 
 
 def _resolve_alias(path: str) -> str:
@@ -50,22 +50,24 @@ def _resolve_alias(path: str) -> str:
     return f"{ALIASES.get(key, key)}{dot}{rest}"
 
 
-def _parse_values(path: object, choices: object) -> list[Data]:
+def _parse_values(path: object, choices: object) -> list[YamlData]:
     """Validate a path and its values, and drop repeated values."""
     if not isinstance(path, str) or not re.fullmatch(r"[\w.-]+", path):
         raise UsageError(f"{path!r} is no path of keys, such as 'network.loss'")
-    values = data_of(choices)
+    values = to_yaml_data(choices)
     if not isinstance(values, list) or not values:
         raise UsageError(f"'{path}' needs a list of values, such as [1, 2]")
-    return list({one_line(value): value for value in values}.values())
+    return list({format_inline_yaml(value): value for value in values}.values())
 
 
-def _build_variant(scenario: model.Scenario, key: str, values_by_path: Mapping[str, Data]) -> Data:
+def _build_variant(scenario: model.Scenario, key: str, values_by_path: Mapping[str, YamlData]) -> YamlData:
     """Apply these values to the scenario, and return its resulting section `key`."""
-    data, report = written(scenario, tuple(f"{path}={one_line(value)}" for path, value in values_by_path.items()))
+    data, report = read_stated_settings(
+        scenario, tuple(f"{path}={format_inline_yaml(value)}" for path, value in values_by_path.items())
+    )
     if has_errors(report.problems):
         raise ScenarioError(report.problems)
-    if key != "ledgers" and scenario.ledgers and data["ledgers"] != written(scenario)[0]["ledgers"]:
+    if key != "ledgers" and scenario.ledgers and data["ledgers"] != read_stated_settings(scenario)[0]["ledgers"]:
         raise UsageError(f"ledgers have their own '{key}' here; vary 'ledgers.NAME.{next(iter(values_by_path))}'")
     if key not in data:
         raise UsageError(f"a scenario has no key '{key}'; 'ipchain explain {key}' may know which is meant")
@@ -74,7 +76,7 @@ def _build_variant(scenario: model.Scenario, key: str, values_by_path: Mapping[s
     return data[key]
 
 
-def _name_variant(combination: Iterable[Data], existing_variants: Mapping[str, Data]) -> str:
+def _name_variant(combination: Iterable[YamlData], existing_variants: Mapping[str, YamlData]) -> str:
     """Derive an unused name from the values, such as `10ms` for `10 ms`. Use a number if they give no name."""
     words = (re.sub(r"(?<=\d) ", "", value) if isinstance(value, str) else "" for value in combination)
     slug = re.sub(r"[^a-z0-9]+", "-", "-".join(words).lower())

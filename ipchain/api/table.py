@@ -16,12 +16,12 @@ from typing import TYPE_CHECKING, Final, SupportsIndex, overload
 
 from markupsafe import Markup
 
-from ipchain.api.arguments import native, whole_number
+from ipchain.api.arguments import require_int, to_python_value
 from ipchain.api.errors import NoSuchName
-from ipchain.api.notebook_html import rendered
+from ipchain.api.notebook_html import render_notebook_html
 from ipchain.errors import ComputerError, UsageError
 from ipchain.report import tables
-from ipchain.report.tables import Kind, Value, as_csv, as_parquet
+from ipchain.report.tables import Kind, Value, encode_csv, encode_parquet
 from ipchain.sentences.amounts import format_count
 
 if TYPE_CHECKING:
@@ -29,10 +29,10 @@ if TYPE_CHECKING:
     import polars as pl
     import pyarrow as pa  # type: ignore[import-untyped]  # pyarrow tells no types
 
-SHOWN_ROWS: Final = 10
+MAX_NOTEBOOK_ROWS: Final = 10
 """How many rows of a table a notebook shows."""
 
-SHOWN_LETTERS: Final = 60
+MAX_NOTEBOOK_CHARS: Final = 60
 """A notebook shortens longer values, because a full digest would leave no room for the other columns."""
 
 _PANDAS_DTYPES: Final[Mapping[Kind, str]] = {
@@ -85,7 +85,7 @@ class Table:
         """
         file = Path(path)
         try:
-            file.write_bytes(as_csv(self._data))
+            file.write_bytes(encode_csv(self._data))
         except OSError as error:
             raise ComputerError(f"cannot write {file}: {error.strerror or type(error).__name__}") from error
         return file
@@ -113,7 +113,7 @@ class Table:
     def to_arrow(self) -> "pa.Table":
         """Convert the table to Arrow, with the contents of its Parquet file. Raises ComputerError without pyarrow."""
         _require_library("pyarrow")
-        arrow_table: pa.Table = import_module("pyarrow.parquet").read_table(io.BytesIO(as_parquet(self._data)))
+        arrow_table: pa.Table = import_module("pyarrow.parquet").read_table(io.BytesIO(encode_parquet(self._data)))
         return arrow_table
 
     def __len__(self) -> int:
@@ -134,16 +134,16 @@ class Table:
     def __getitem__(self, which: slice | list[int] | list[str]) -> "Table": ...
 
     def __getitem__(self, which: object) -> "dict[str, Value] | tuple[Value, ...] | Table":
-        key = native(which)
+        key = to_python_value(which)
         rows = self._data.rows
         if isinstance(key, str):
             index = self._find_column_index(key)
             return tuple(row[index] for row in rows)
         if isinstance(key, slice):
-            bounds = (None if end is None else whole_number(end, "a row") for end in (key.start, key.stop, key.step))
+            bounds = (None if end is None else require_int(end, "a row") for end in (key.start, key.stop, key.step))
             return Table(replace(self._data, rows=rows[slice(*bounds)]))
         if isinstance(key, list | range):
-            return Table(self._select([native(element) for element in key]))
+            return Table(self._select([to_python_value(element) for element in key]))
         return dict(zip(self.columns, self._row(key), strict=True))
 
     def _select(self, keys: list[object]) -> tables.Table:
@@ -165,7 +165,7 @@ class Table:
         return self.columns.index(name)
 
     def _row(self, key: object) -> tuple[Value, ...]:
-        index = whole_number(key, "a row")
+        index = require_int(key, "a row")
         if not -len(self) <= index < len(self):
             raise IndexError(f"there is no row {index}; the table '{self.name}' has {len(self)}")
         return self._data.rows[index]
@@ -180,12 +180,12 @@ class Table:
         return f"Table({self.name}: {format_count(row_count, 'row')}, one for each {self.grain})"
 
     def _repr_html_(self) -> Markup:
-        return rendered(
+        return render_notebook_html(
             "table.html.j2",
             table=self,
             columns=self._data.columns,
-            rows=[[_format_for_notebook(value) for value in row] for row in islice(self._data.rows, SHOWN_ROWS)],
-            more=max(0, len(self) - SHOWN_ROWS),
+            rows=[[_format_for_notebook(value) for value in row] for row in islice(self._data.rows, MAX_NOTEBOOK_ROWS)],
+            more=max(0, len(self) - MAX_NOTEBOOK_ROWS),
         )
 
 
@@ -196,7 +196,7 @@ def _format_for_notebook(value: Value) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     text = f"{value:.6g}" if isinstance(value, float) else str(value)
-    return text if len(text) <= SHOWN_LETTERS else f"{text[: SHOWN_LETTERS // 3]}…"
+    return text if len(text) <= MAX_NOTEBOOK_CHARS else f"{text[: MAX_NOTEBOOK_CHARS // 3]}…"
 
 
 def _require_library(library: str) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
 from typing import Final
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances
+from ipchain.audit.auditor import Auditor, BrokenRule, GroundTruth
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -40,12 +40,12 @@ AUDITORS: Final[Mapping[str, str]] = {
 }
 """The name of the auditor class in `ipchain.audit.<model>`. A run imports only the module of its own protocol."""
 
-MakeCore = Callable[[CoreContext], Core]
+CoreFactory = Callable[[CoreContext], Core]
 
 
-def audited(
-    make_core: MakeCore, settings: Settings, byzantine_offices: frozenset[OfficeId], *, clocks_are_right: bool
-) -> MakeCore:
+def add_auditors(
+    make_core: CoreFactory, settings: Settings, byzantine_offices: frozenset[OfficeId], *, clocks_are_right: bool
+) -> CoreFactory:
     """Wrap the factory so that each honest office's core gets an auditor, if the protocol has one."""
     model = model_of(settings).name
     if isinstance(settings, PluginSettings):
@@ -60,7 +60,7 @@ def audited(
         core = make_core(context)
         if context.me in byzantine_offices:
             return core
-        auditor = auditor_class(context, Circumstances(byzantine_offices, clocks_are_right), settings)
+        auditor = auditor_class(context, GroundTruth(byzantine_offices, clocks_are_right), settings)
         for record in context.recovered:
             auditor.restore(record)
         return AuditedCore(core, auditor)

@@ -33,19 +33,19 @@ def require(condition: object, rule: str) -> None:
 
 
 @dataclass(frozen=True, slots=True)
-class Circumstances:
+class GroundTruth:
     """What only the auditor knows: which offices are ever Byzantine (`liars`), and whether all clocks are right."""
 
     liars: frozenset[OfficeId]
     clocks_are_right: bool
 
 
-def weak(members: Membership) -> int:
+def weak_quorum_size(members: Membership) -> int:
     """Return f + 1: so many members include an honest one."""
     return (len(members) - 1) // 3 + 1
 
 
-def quorum(members: Membership) -> int:
+def byzantine_quorum_size(members: Membership) -> int:
     """Return the size of a Byzantine quorum: any two sets of this size share an honest member."""
     count = len(members.offices)
     return (count + (count - 1) // 3 + 2) // 2
@@ -66,7 +66,7 @@ class Auditor:
         "message", "now", "outbox", "reference", "sender", "timer", "timer_us", "timers",
     )  # fmt: skip
 
-    def __init__(self, context: CoreContext, circumstances: Circumstances) -> None:
+    def __init__(self, context: CoreContext, circumstances: GroundTruth) -> None:
         self.context = context
         self.me = context.me
         self.liars = circumstances.liars

@@ -9,7 +9,7 @@ Source: MultiChain white paper (spacing); `consensus.authority.finality` for lap
 from itertools import pairwise
 from math import ceil
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
+from ipchain.audit.auditor import Auditor, BrokenRule, GroundTruth, require
 from ipchain.consensus.authority.messages import Built, GiveUp, Header, Kept, Signed
 from ipchain.consensus.authority.rotation import LAP
 from ipchain.consensus.authority.settings import RESEND, TURN, AuthoritySettings
@@ -20,7 +20,7 @@ from ipchain.names import Digest, OfficeId
 class AuthorityAuditor(Auditor):
     """Rebuilds the office's block tree, and checks its blocks, its GiveUp messages and its fork choice against it."""
 
-    def __init__(self, context: CoreContext, circumstances: Circumstances, settings: AuthoritySettings) -> None:
+    def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: AuthoritySettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
         self._last_closed_turn = 0

@@ -9,7 +9,7 @@ from collections import defaultdict
 from itertools import pairwise
 from typing import Any
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, quorum, require, weak
+from ipchain.audit.auditor import Auditor, BrokenRule, GroundTruth, byzantine_quorum_size, require, weak_quorum_size
 from ipchain.consensus.block_timing import AHEAD_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.hotstuff import statements
@@ -36,7 +36,7 @@ class HotStuffAuditor(Auditor):
 
     purpose = statements.PURPOSE
 
-    def __init__(self, context: CoreContext, circumstances: Circumstances, settings: HotStuffSettings) -> None:
+    def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: HotStuffSettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
         self._chain_length = 3 if settings.variant == "three-chain" else 2
@@ -57,7 +57,7 @@ class HotStuffAuditor(Auditor):
         roster = self.context.roster
         self._members = roster.at(self.height)
         self._epoch = roster.epoch_at(self.height)
-        self._quorum = quorum(self._members)
+        self._quorum = byzantine_quorum_size(self._members)
         self._seats = self._members.seat_of
         self._committee = digest_of(("ipchain", "hotstuff", "committee", self._chain_length, self._members.offices))
 
@@ -176,7 +176,7 @@ class HotStuffAuditor(Auditor):
         wait_us = min(settings.pacemaker_timeout_us // 2 * (2 + self._failed_views), settings.pacemaker_timeout_cap_us)
         is_due = self.timer == VIEW and self.has_waited(self._progress_at, wait_us)
         timed_out_count = sum(view >= timeout.view for office, view in self._timeout_views.items() if office != self.me)
-        require(is_due or timed_out_count >= weak(self._members), "hotstuff.timeout-needs-a-reason")
+        require(is_due or timed_out_count >= weak_quorum_size(self._members), "hotstuff.timeout-needs-a-reason")
 
         has_highest_qc = timeout.high.view >= self._high and self._is_valid(timeout.high)
         require(has_highest_qc and timeout.view > self._timed_out_view, "hotstuff.timeout-shows-the-highest")
@@ -283,7 +283,7 @@ class HotStuffAuditor(Auditor):
                 timeout_view for office, timeout_view in self._timeout_views.items() if office not in self.liars
             ]
             ahead_count = sum(timeout_view > max(view - 1, self._timed_out_view) for timeout_view in honest_views)
-            require(ahead_count < weak(self._members) or not is_member, "hotstuff.joins-a-timeout")
+            require(ahead_count < weak_quorum_size(self._members) or not is_member, "hotstuff.joins-a-timeout")
             has_quorum = honest_views.count(message.view) >= self._quorum
             require(not has_quorum or view > message.view, "hotstuff.quorum-ends-a-view")
 

@@ -6,7 +6,7 @@ Source: PBFT paper, sections 4.2 (normal case), 4.3 (checkpoints), 4.4 (view cha
 from collections import defaultdict
 from typing import Any, Final
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, quorum, require, weak
+from ipchain.audit.auditor import Auditor, BrokenRule, GroundTruth, byzantine_quorum_size, require, weak_quorum_size
 from ipchain.consensus.block_timing import AHEAD_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.pbft import statements
@@ -40,7 +40,7 @@ class PbftAuditor(Auditor):
 
     purpose = statements.PURPOSE
 
-    def __init__(self, context: CoreContext, circumstances: Circumstances, settings: PbftSettings) -> None:
+    def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: PbftSettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
         self._checkpoint_interval = interval_for(settings, len(context.roster.at(0).everyone))
@@ -56,7 +56,7 @@ class PbftAuditor(Auditor):
         roster = self.context.roster
         self._members = roster.at(self.height)
         self._epoch = roster.epoch_at(self.height)
-        self._quorum = quorum(self._members)
+        self._quorum = byzantine_quorum_size(self._members)
         self._seats = self._members.seat_of
         self._epoch_start = self._low_watermark = roster.since(self.height)
 
@@ -216,7 +216,7 @@ class PbftAuditor(Auditor):
     def _may_leave_for(self, view: int) -> bool:
         """Return whether the office has a reason to send a VIEW-CHANGE for this view."""
         supporter_count = sum(requested >= view for requested in self._requested_views.values())
-        if view > self._view and supporter_count >= weak(self._members):
+        if view > self._view and supporter_count >= weak_quorum_size(self._members):
             return True
         if view != self._view + 1:
             return False
@@ -275,7 +275,7 @@ class PbftAuditor(Auditor):
         members = self.context.roster.at(commit.height - 1)
         require(
             isinstance(proof, CommitCertificate)
-            and len(proof.signers) >= quorum(members)
+            and len(proof.signers) >= byzantine_quorum_size(members)
             and (proof.sequence, proof.digest) == (commit.height, commit.batch.digest)
             and self.is_sound(commit.batch, proof.digest, self._settings.block_size)
             and self.are_signed(
@@ -367,7 +367,7 @@ class PbftAuditor(Auditor):
         ahead_count = sum(
             view > self._view for office, view in self._requested_views.items() if office not in self.liars
         )
-        require(ahead_count < weak(self._members), "pbft.joins-a-later-view")
+        require(ahead_count < weak_quorum_size(self._members), "pbft.joins-a-later-view")
         can_begin = self._primary == self.me and len(self._find_honest_view_changers(self._view)) >= self._quorum
         require(self._is_active or not can_begin, "pbft.primary-begins-its-view")
 

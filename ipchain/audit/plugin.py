@@ -1,6 +1,6 @@
 """Audits a user's protocol, as far as its messages and records declare a `DurableState`."""
 
-from ipchain.audit.auditor import Auditor, Circumstances, require
+from ipchain.audit.auditor import Auditor, GroundTruth, require
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.plugin_core import DurableState, PluginRecord, declared_state, record_decoders
 from ipchain.consensus.plugin_model import PluginSettings
@@ -12,7 +12,7 @@ class PluginAuditor(Auditor):
 
     __slots__ = ("_decoders", "_log_index", "_name", "_terms", "_votes")
 
-    def __init__(self, context: CoreContext, circumstances: Circumstances, settings: PluginSettings) -> None:
+    def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: PluginSettings) -> None:
         super().__init__(context, circumstances)
         self.has_rules = False
         self._name = settings.plugin.name

@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
+from ipchain.audit.auditor import Auditor, BrokenRule, GroundTruth, require
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.raft.election_timer import ELECTION
 from ipchain.consensus.raft.messages import (
@@ -40,7 +40,7 @@ from ipchain.consensus.raft.state import HANDOVER, HEARTBEAT, QUORUM
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import CopyConfirmed, Event, LeaderChosen, SteppedDown, VotersChanged
 
-Groups = tuple[tuple[OfficeId, ...], ...]
+VoterGroups = tuple[tuple[OfficeId, ...], ...]
 """The voters of a configuration: one group or, during joint consensus, the new group and the outgoing one."""
 
 
@@ -78,16 +78,16 @@ class RaftAuditor(Auditor):
         "_required_term", "_settings", "_term", "_term_before", "_term_state", "_voted_for",
     )  # fmt: skip
 
-    def __init__(self, context: CoreContext, circumstances: Circumstances, settings: RaftSettings) -> None:
+    def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: RaftSettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
         self._min_election_us, self._max_election_us = settings.election_timeout_us
 
         members = context.roster.at(0)
         self._peers = {office for office in members.everyone if office != self.me}
-        self._configurations: list[tuple[int, Groups]] = [(0, (members.offices,))]
+        self._configurations: list[tuple[int, VoterGroups]] = [(0, (members.offices,))]
         """Each configuration in the log, with the index of its entry. The last one is in force."""
-        self._reported_voters: Groups = (members.offices,)
+        self._reported_voters: VoterGroups = (members.offices,)
         """The groups whose votes the core says that it counts."""
         self._is_quorum_alone = self._is_quorum({self.me})
 

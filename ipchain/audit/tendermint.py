@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Any, Final
 
-from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances, require
+from ipchain.audit.auditor import Auditor, BrokenRule, GroundTruth, require
 from ipchain.consensus.block_timing import AHEAD_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.tendermint import statements
@@ -30,19 +30,19 @@ from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import Event, RoundEntered
 
-Voters = defaultdict[tuple[type, int, Digest | None], set[OfficeId]]
+VotersByValue = defaultdict[tuple[type, int, Digest | None], set[OfficeId]]
 """The voters by vote type, round and value. The value None collects all voters of that type and round."""
 
 _COUNTED_MESSAGES: Final = frozenset((Prevote, Precommit, Proposal, Polka))
 
 
-class Heard:
+class HeightMessages:
     """The proposals and votes for one height, valid or not. `latest` has the highest round of each sender."""
 
     __slots__ = ("latest", "proposals", "votes")
 
     def __init__(self) -> None:
-        self.votes: Voters = defaultdict(set)
+        self.votes: VotersByValue = defaultdict(set)
         self.proposals: defaultdict[tuple[int, OfficeId], list[Proposal]] = defaultdict(list)
         self.latest: dict[OfficeId, int] = {}
 
@@ -57,12 +57,12 @@ class TendermintAuditor(Auditor):
 
     purpose = statements.PURPOSE
 
-    def __init__(self, context: CoreContext, circumstances: Circumstances, settings: TendermintSettings) -> None:
+    def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: TendermintSettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
         self._clocks_are_right = circumstances.clocks_are_right
         self._rotation = ProposerRotation(context.roster, settings.first_leader)
-        self._received: defaultdict[Height, Heard] = defaultdict(Heard)
+        self._received: defaultdict[Height, HeightMessages] = defaultdict(HeightMessages)
         self._durable_signatures: set[bytes] = set()
         """The signatures of the proposals and votes that the office has persisted."""
         self._previous_time = context.history.decision(self.height)[0].proposed_at if self.height else -1
@@ -74,7 +74,7 @@ class TendermintAuditor(Auditor):
         self._members = self.context.roster.at(self.height)
         self._power = {member.office: member.weight for member in self._members.members}
         self._total_power = sum(self._power.values())
-        self._retained = Heard()
+        self._retained = HeightMessages()
         self._polkas: dict[int, Digest] = {}
         self._requested_bodies: set[Digest] = set()
         self._lock: Polka | None = None
@@ -108,7 +108,9 @@ class TendermintAuditor(Auditor):
             self._lock = record.polka
             self._valid_round = message.round
 
-    def _record_message(self, messages: Heard, office: OfficeId, message: Proposal | Prevote | Precommit) -> None:
+    def _record_message(
+        self, messages: HeightMessages, office: OfficeId, message: Proposal | Prevote | Precommit
+    ) -> None:
         round_ = message.round
         if type(message) is Proposal:
             messages.proposals[round_, office].append(message)
@@ -301,7 +303,7 @@ class TendermintAuditor(Auditor):
             power += self._power.get(office, 0)
         return 3 * power > 2 * self._total_power
 
-    def _has_third_reached(self, messages: Heard, round_: int) -> bool:
+    def _has_third_reached(self, messages: HeightMessages, round_: int) -> bool:
         """Return whether more than a third of the voting power has sent a message in this round or a later one."""
         power = 0
         for office, latest_round in messages.latest.items():

@@ -15,16 +15,16 @@ from ipchain.trace import EntryExecuted
 from ipchain.trace.copies import Copies
 from ipchain.trace.journal import Reader
 
-REMEMBERED: Final = 4096
+MAX_CACHED_ENTRIES: Final = 4096
 """The cache is cleared beyond this size. The next report of a forgotten entry is checked in full."""
 
 
-def without_copies(checkers: Sequence[GuaranteeChecker]) -> Reader:
+def build_deduplicating_reader(checkers: Sequence[GuaranteeChecker]) -> Reader:
     """Build one trace reader that feeds these checkers the distinct reports, and counts each copy as a check."""
     reports: dict[str, tuple[object, ...]] = {}
 
     def read(records: Sequence[TimedEvent]) -> None:
-        if len(reports) > REMEMBERED:
+        if len(reports) > MAX_CACHED_ENTRIES:
             reports.clear()
         new_records = []
         copies = 0

@@ -11,15 +11,15 @@ from typing import Final, TypeVar
 from ipchain.names import Micros
 from ipchain.trace import Event
 
-Shown = TypeVar("Shown", bound=Event)
+EventT = TypeVar("EventT", bound=Event)
 
-NEWEST: Final = 1024
+MAX_UNPACKED_RECORDS: Final = 1024
 """The dictionary is emptied into the columns when it has this many records."""
 
 _MAX_POSITION: Final = (1 << 63) - 1
 
 
-class FirstShown(dict[int, tuple[Micros, Shown] | None]):
+class FirstReports(dict[int, tuple[Micros, EventT] | None]):
     """Maps a position to the time and event first reported for it, or to None. Use only indexing and `add`.
 
     The dictionary itself holds the newest records, which are read most often, and those that arrived out of order.
@@ -29,14 +29,14 @@ class FirstShown(dict[int, tuple[Micros, Shown] | None]):
 
     def __init__(self) -> None:
         super().__init__()
-        self._pack_at = NEWEST
+        self._pack_at = MAX_UNPACKED_RECORDS
         self._last_packed = -1
         """The greatest position in the columns."""
         self._positions = array("q")
         self._times: list[Micros] = []
-        self._events: list[Shown] = []
+        self._events: list[EventT] = []
 
-    def __missing__(self, position: int) -> tuple[Micros, Shown] | None:
+    def __missing__(self, position: int) -> tuple[Micros, EventT] | None:
         if not 0 <= position <= self._last_packed:
             return None
         row = bisect_left(self._positions, position)
@@ -44,7 +44,7 @@ class FirstShown(dict[int, tuple[Micros, Shown] | None]):
             return None
         return self._times[row], self._events[row]
 
-    def add(self, position: int, now: Micros, event: Shown) -> None:
+    def add(self, position: int, now: Micros, event: EventT) -> None:
         """Store the record for a position that has none yet."""
         self[position] = (now, event)
         if len(self) >= self._pack_at:
@@ -60,4 +60,4 @@ class FirstShown(dict[int, tuple[Micros, Shown] | None]):
                 self._times.append(time)
                 self._events.append(event)
                 self._last_packed = position
-        self._pack_at = NEWEST + 2 * len(self)
+        self._pack_at = MAX_UNPACKED_RECORDS + 2 * len(self)

@@ -7,16 +7,16 @@ the run, most guarantees are checked on each ledger separately.
 from collections.abc import Callable, Mapping
 from typing import Final
 
-from ipchain.checkers.consensus.accusations import HonestProofsHold, OnlyLiarsAccused
+from ipchain.checkers.consensus.accusations import HonestProofsHold, OnlyByzantineAccused
 from ipchain.checkers.consensus.audits import MessagesKeepRules
-from ipchain.checkers.consensus.counted_votes import votes_under
+from ipchain.checkers.consensus.counted_votes import build_vote_record
 from ipchain.checkers.consensus.hotstuff_rules import HotStuffOrder, HotStuffRules
 from ipchain.checkers.consensus.pbft_rules import PbftRules
 from ipchain.checkers.consensus.raft_rules import RaftRules
 from ipchain.checkers.consensus.safety import NoFinalWithoutQuorum, OneLeader, OneLeaderOfPlugin, VotesOnce
 from ipchain.checkers.consensus.steady_leader import SteadyLeader
 from ipchain.checkers.consensus.tendermint_rules import TendermintRules
-from ipchain.checkers.consensus.voters import voters_of
+from ipchain.checkers.consensus.voters import build_voters
 from ipchain.checkers.faults_strike import FaultsStrike
 from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots
 from ipchain.checkers.governance.each_ledger import OnEachLedger, Subject
@@ -45,26 +45,26 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
-from ipchain.scenario.checking.limits import backlog_entry_us
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.limits import compute_backlog_entry_us
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.completing.guarantees import (
-    ON_ENDORSEMENTS,
-    ON_QUORUMS,
-    ON_REFOUNDINGS,
-    ON_REGISTERS,
-    ON_SCHEMAS,
-    ON_SIGNATURES,
-    ON_STRIKES,
+    ENDORSED_AS_REQUIRED,
+    FAULTS_STRIKE,
+    NO_FINAL_WITHOUT_QUORUM,
+    ONLY_LIARS_ACCUSED,
     PROTOCOL_RULES,
+    REFOUNDED_BY_CLAUSE,
+    REGISTER_RULES,
+    SCHEMA_UNDERSTOOD,
     TRUE_DATES,
-    byzantine_offices,
+    find_byzantine_offices,
+    has_refounding,
     is_within_fault_bound,
-    refounds,
     reports_quorums,
 )
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import law_of_2027, neighbours_of
-from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS
+from ipchain.scenario.parts import build_neighbours, find_shared_records_law
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
 from ipchain.scenario.sections.steps import Certify, Query, Verify
 from ipchain.scenario.sections.witness import WITNESS_AGREES
 from ipchain.trace import Event, QuorumReached, Refounded
@@ -127,17 +127,17 @@ def _build_protocol_rules(scenario: Scenario) -> Guarantee:
     """Build the guarantee that honest offices follow the rules of the scenario's consensus protocol."""
     consensus = scenario.consensus
     settings = consensus.settings
-    byzantine = byzantine_offices(scenario)
+    byzantine = find_byzantine_offices(scenario)
 
     if isinstance(settings, HotStuffSettings):
         if byzantine:
             return HotStuffOrder(byzantine, tolerated=is_within_fault_bound(scenario))
-        return HotStuffRules(RULES[settings.variant].chain, voters_of(scenario))
+        return HotStuffRules(RULES[settings.variant].chain, build_voters(scenario))
     if isinstance(settings, TendermintSettings):
-        return TendermintRules(voters_of(scenario), byzantine)
+        return TendermintRules(build_voters(scenario), byzantine)
     if isinstance(settings, PbftSettings):
         checkpoint_interval = interval_for(settings, len(scenario.offices))
-        return PbftRules(checkpoint_interval, voters_of(scenario), byzantine)
+        return PbftRules(checkpoint_interval, build_voters(scenario), byzantine)
     if isinstance(settings, RaftSettings) and not byzantine:
         return RaftRules(consensus.members)
     return NotJudged(consensus.model)
@@ -156,7 +156,7 @@ def _build_certificates_verify(scenario: Scenario) -> Guarantee:
     byzantine_certify_steps = [
         step.id
         for step in scenario.steps
-        if isinstance(step.act, Certify) and step.act.at_office in byzantine_offices(scenario)
+        if isinstance(step.act, Certify) and step.act.at_office in find_byzantine_offices(scenario)
     ]
     observers = scenario.governance.constitution.observers
     return CertificatesVerify(certify_step_by_verify_step, byzantine_certify_steps, observers)
@@ -164,14 +164,19 @@ def _build_certificates_verify(scenario: Scenario) -> Guarantee:
 
 GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "one-owner": lambda _scenario, _verifier: OneOwner(),
-    "same-ledger": lambda scenario, _verifier: SameLedgerAfterRefounding() if refounds(scenario) else SameLedger(),
+    "same-ledger": lambda scenario, _verifier: (
+        SameLedgerAfterRefounding() if has_refounding(scenario) else SameLedger()
+    ),
     "nothing-lost": lambda _scenario, _verifier: NothingLost(),
     "signed-by-its-office": lambda scenario, verifier: SignedByItsOffice(
-        verifier, scenario.courts, orders_any=bool(law_of_2027(scenario))
+        verifier, scenario.courts, orders_any=bool(find_shared_records_law(scenario))
     ),
     "votes-once": lambda _scenario, _verifier: VotesOnce(),
     "no-final-without-quorum": lambda scenario, _verifier: NoFinalWithoutQuorum(
-        scenario.consensus.model, voters_of(scenario), votes_under(scenario.consensus), byzantine_offices(scenario)
+        scenario.consensus.model,
+        build_voters(scenario),
+        build_vote_record(scenario.consensus),
+        find_byzantine_offices(scenario),
     ),
     "one-leader": lambda scenario, _verifier: _build_one_leader(scenario),
     "protocol-rules": lambda scenario, _verifier: _build_protocol_rules(scenario),
@@ -182,47 +187,54 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "decisions-follow-from-ballots": lambda scenario, _verifier: DecisionsFollowFromBallots(
         scenario.governance.constitution
     ),
-    ON_SIGNATURES: lambda scenario, verifier: OnlyLiarsAccused(byzantine_offices(scenario), verifier),
+    ONLY_LIARS_ACCUSED: lambda scenario, verifier: OnlyByzantineAccused(find_byzantine_offices(scenario), verifier),
     "one-order": lambda scenario, _verifier: OneOrder(
         step.act.right for step in scenario.steps if isinstance(step.act, Query) and step.act.latest
     ),
-    ON_STRIKES: lambda _scenario, _verifier: FaultsStrike(),
+    FAULTS_STRIKE: lambda _scenario, _verifier: FaultsStrike(),
     "keys-end-in-time": lambda _scenario, _verifier: KeysEndInTime(),
     "registers-agree-after-faults": lambda scenario, _verifier: RegistersAgreeAfterFaults(
-        entry_us=backlog_entry_us(scenario), forged=find_forged_steps(scenario)
+        entry_us=compute_backlog_entry_us(scenario), forged=find_forged_steps(scenario)
     ),
-    "honest-proofs-hold": lambda scenario, _verifier: HonestProofsHold(byzantine_offices(scenario)),
+    "honest-proofs-hold": lambda scenario, _verifier: HonestProofsHold(find_byzantine_offices(scenario)),
     "messages-keep-rules": lambda _scenario, _verifier: MessagesKeepRules(),
     "steady-leader": lambda scenario, _verifier: SteadyLeader(scenario),
     "due-dates": lambda scenario, _verifier: DueDates(
         {office.code: office.legal for office in scenario.offices},
-        latest_start(scenario),
-        neighbours_of(scenario).linked_profiles,
+        find_latest_start_date(scenario),
+        build_neighbours(scenario).linked_profiles,
         scenario.courts,
     ),
-    ON_REGISTERS: lambda scenario, _verifier: RegisterRules(scenario),
-    ON_SCHEMAS: lambda scenario, _verifier: SchemaUnderstood(scenario),
-    ON_ENDORSEMENTS: EndorsedAsRequired,
-    ON_REFOUNDINGS: RefoundedByClause,
+    REGISTER_RULES: lambda scenario, _verifier: RegisterRules(scenario),
+    SCHEMA_UNDERSTOOD: lambda scenario, _verifier: SchemaUnderstood(scenario),
+    ENDORSED_AS_REQUIRED: EndorsedAsRequired,
+    REFOUNDED_BY_CLAUSE: RefoundedByClause,
     WITNESS_AGREES: lambda scenario, _verifier: WitnessAgrees(scenario.witness),
     TRUE_DATES: lambda scenario, _verifier: TrueDates(scenario),
 }
 """The factory of each guarantee by name, in the order of reports."""
 
 _SPAN_REFOUNDINGS: Final = frozenset(
-    {"same-ledger", "signed-by-its-office", "certificates-verify", ON_SIGNATURES, ON_STRIKES, ON_REFOUNDINGS}
+    {
+        "same-ledger",
+        "signed-by-its-office",
+        "certificates-verify",
+        ONLY_LIARS_ACCUSED,
+        FAULTS_STRIKE,
+        REFOUNDED_BY_CLAUSE,
+    }
     | {WITNESS_AGREES, TRUE_DATES}
 )
 """The guarantees that see the whole run even if the ledger is refounded. The others check each ledger separately."""
 
 _SUBJECTS: Final[Mapping[str, Subject]] = {
-    **dict.fromkeys(("votes-once", ON_QUORUMS, "one-leader", PROTOCOL_RULES, "steady-leader"), "protocol"),
+    **dict.fromkeys(("votes-once", NO_FINAL_WITHOUT_QUORUM, "one-leader", PROTOCOL_RULES, "steady-leader"), "protocol"),
     AGREE_AFTER_FAULTS: "progress",
     "nothing-lost": "losses",
 }
 """The subject of each guarantee, from which `OnEachLedger` decides what events it gets. The default is "entries"."""
 
-_SEE_BYZANTINE_EVENTS: Final = frozenset({PROTOCOL_RULES, ON_SIGNATURES, WITNESS_AGREES})
+_SEE_BYZANTINE_EVENTS: Final = frozenset({PROTOCOL_RULES, ONLY_LIARS_ACCUSED, WITNESS_AGREES})
 """The guarantees that are never wrapped in `HonestOnly`."""
 
 
@@ -231,7 +243,7 @@ def build_guarantee(name: str, scenario: Scenario, verifier: Verifier, prebuilt:
 
     If `prebuilt` is given, it is used instead of a new instance.
     """
-    if name == ON_QUORUMS and not reports_quorums(scenario):
+    if name == NO_FINAL_WITHOUT_QUORUM and not reports_quorums(scenario):
         return NotJudged(scenario.consensus.model)
 
     plugin = None if name in GUARANTEES else scenario.plugin(name)
@@ -242,7 +254,7 @@ def build_guarantee(name: str, scenario: Scenario, verifier: Verifier, prebuilt:
         return GUARANTEES[name](ledger_scenario, verifier)
 
     guarantee = prebuilt or build_for_each_ledger(name, scenario, build)
-    byzantine = byzantine_offices(scenario)
+    byzantine = find_byzantine_offices(scenario)
     if byzantine and name not in _SEE_BYZANTINE_EVENTS:
         return HonestOnly(guarantee, byzantine)
     return guarantee
@@ -250,6 +262,6 @@ def build_guarantee(name: str, scenario: Scenario, verifier: Verifier, prebuilt:
 
 def build_for_each_ledger(name: str, scenario: Scenario, build: Callable[[Scenario], Guarantee]) -> Guarantee:
     """Build a guarantee with one instance per refounded ledger, or a single instance if that is enough."""
-    if name in _SPAN_REFOUNDINGS or not refounds(scenario):
+    if name in _SPAN_REFOUNDINGS or not has_refounding(scenario):
         return build(scenario)
     return OnEachLedger(scenario, build, _SUBJECTS.get(name, "entries"))

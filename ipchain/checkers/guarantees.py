@@ -15,12 +15,12 @@ from ipchain.checkers.verdict import (
     Guarantee,
     Handlers,
     Verdict,
-    handler_of,
+    build_verdict,
+    find_event_handler,
     observation_sentence,
-    verdict_on,
 )
 from ipchain.names import Micros
-from ipchain.scenario.completing.requirements import promise_of
+from ipchain.scenario.completing.requirements import describe_guarantee
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, Event, RunEnded
@@ -64,11 +64,11 @@ class GuaranteeChecker:
         self.id = guarantee.name if expectation is None else expectation.id
         self._guarantee = guarantee
         self._expectation = expectation
-        self._window = _WHOLE_RUN if expectation is None else when_of(expectation)
+        self._window = _WHOLE_RUN if expectation is None else build_window(expectation)
         self._timeline = Timeline()
         self._is_within_budget = True
         if self._window.is_always:
-            handlers = {kind: handler_of(guarantee, kind) for kind in guarantee.watches}
+            handlers = {kind: find_event_handler(guarantee, kind) for kind in guarantee.watches}
         else:
             handlers = dict.fromkeys((*guarantee.watches, *Timeline.watches), self._observe_in_window)
             handlers.pop(Copies, None)  # a copy inside the window counts even if its original is outside
@@ -161,7 +161,7 @@ class GuaranteeChecker:
                 built_in=True,
                 evidence=breach.evidence if breach else (),
             )
-        return verdict_on(
+        return build_verdict(
             expectation,
             CheckResult(
                 finding,
@@ -181,10 +181,10 @@ def _describe_success(checks: int) -> Sentence:
 
 @lru_cache(maxsize=64)
 def _describe_requirement(guarantee_name: str) -> str:
-    return str(promise_of(guarantee_name))
+    return str(describe_guarantee(guarantee_name))
 
 
-def when_of(expectation: Expectation) -> When:
+def build_window(expectation: Expectation) -> When:
     """Build the time window in which the expectation applies."""
     return When(
         expectation.during,

@@ -11,7 +11,7 @@ from typing import Final, Literal, assert_never
 from msgspec.structs import replace as with_fields
 
 from ipchain.checkers.cross_ledger.following import FitsChecker
-from ipchain.checkers.entry_copies import without_copies
+from ipchain.checkers.entry_copies import build_deduplicating_reader
 from ipchain.checkers.expectations.at_end import AtEndChecker
 from ipchain.checkers.expectations.decision import DecisionChecker
 from ipchain.checkers.expectations.eventually import EventuallyChecker
@@ -23,38 +23,48 @@ from ipchain.checkers.expectations.law_expectations import (
     RankChecker,
     SettlesChecker,
     UnknownLawChecker,
-    of_unknown_law,
+    find_offices_with_unknown_law,
 )
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
 from ipchain.checkers.expectations.power import PowerChecker
-from ipchain.checkers.guarantee_catalogue import GUARANTEES, build_for_each_ledger, build_guarantee, find_forged_steps
-from ipchain.checkers.guarantee_catalogue import NotJudged as NotJudged  # noqa: PLC0414 - moved
-from ipchain.checkers.guarantees import GuaranteeChecker, when_of
+from ipchain.checkers.guarantee_catalogue import (
+    GUARANTEES,
+    build_for_each_ledger,
+    build_guarantee,
+    find_forged_steps,
+)
+from ipchain.checkers.guarantees import GuaranteeChecker, build_window
 from ipchain.checkers.ledger.liveness import RegistersAgreeAfterFaults
-from ipchain.checkers.second_reading.tracker import Reader, share_tracker
-from ipchain.checkers.verdict import Checker, Finding, Guarantee, TimedEvent, Verdict, handler_of, observation_sentence
+from ipchain.checkers.second_reading.tracker import TrackedGuarantee, share_tracker
+from ipchain.checkers.verdict import (
+    Checker,
+    Finding,
+    Guarantee,
+    TimedEvent,
+    Verdict,
+    find_event_handler,
+    observation_sentence,
+)
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.keys import Verifier
 from ipchain.metrics.metric import Folds
-from ipchain.metrics.plugin_metric import metric_from
-from ipchain.metrics.table import gauge
+from ipchain.metrics.plugin_metric import build_plugin_metric
+from ipchain.metrics.table import build_metric
 from ipchain.names import Micros, OfficeId
 from ipchain.rights import clauses
-from ipchain.scenario.checking.limits import backlog_entry_us
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.checking.limits import compute_backlog_entry_us
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.completing.guarantees import (
-    ON_REGISTERS,
-    ON_STRIKES,
-    built_in_guarantees,
+    FAULTS_STRIKE,
+    REGISTER_RULES,
+    has_refounding,
     is_within_fault_bound,
-    refounds,
+    list_built_in_guarantees,
 )
-from ipchain.scenario.completing.requirements import requirement
+from ipchain.scenario.completing.requirements import describe_requirement
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import (
-    AGREE_AFTER_FAULTS,
-    LINK_GUARANTEES,
     Always,
     AtEnd,
     Decision,
@@ -63,18 +73,19 @@ from ipchain.scenario.sections.expectations import (
     Limit,
     Outcome,
     Power,
-    is_needed,
+    decides_verdict,
 )
 from ipchain.scenario.sections.following import Fits
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS, LINK_GUARANTEES
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
-from ipchain.scenario.sections.metric_words import PAID
+from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.scenario.sections.steps import Propose
 from ipchain.trace import Event, Listeners, Sent, Watcher
-from ipchain.trace.journal import one_by_one
+from ipchain.trace.journal import build_dispatching_reader
 from ipchain.trace.lateness import Lateness
 from ipchain.trace.packed_messages import PackedMessages
 
-_TRACKER_GUARANTEES: Final = ("one-owner", "life-cycle", "due-dates", ON_REGISTERS)
+_TRACKER_GUARANTEES: Final = ("one-owner", "life-cycle", "due-dates", REGISTER_RULES)
 """The guarantees of `second_reading`. Those that check the whole run of a single ledger share one tracker of rights."""
 
 _TIMING_INDEPENDENT_GUARANTEES: Final = frozenset({*GUARANTEES, *LINK_GUARANTEES}) - {
@@ -88,7 +99,7 @@ _TIMING_INDEPENDENT_GUARANTEES: Final = frozenset({*GUARANTEES, *LINK_GUARANTEES
 # ---- building checkers ---------------------------------------------------------------------------
 
 
-def checkers_for(scenario: Scenario, verifier: Verifier, folds: Folds | None = None) -> tuple[Checker, ...]:
+def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None = None) -> tuple[Checker, ...]:
     """Build one checker per expectation in file order, then one per remaining built-in guarantee.
 
     A built-in guarantee that the file also requests for the whole run is checked once, with the author's wording.
@@ -97,30 +108,30 @@ def checkers_for(scenario: Scenario, verifier: Verifier, folds: Folds | None = N
     """
     office_names = {office.code: office.name for office in scenario.offices}
     party_names = {party.id: party.name for party in scenario.parties}
-    names = Names(office_names, party_names)
+    names = DisplayNames(office_names, party_names)
 
     requested_guarantees = {
         expectation.check.guarantee
         for expectation in scenario.expect
-        if isinstance(expectation.check, Always) and when_of(expectation).is_always
+        if isinstance(expectation.check, Always) and build_window(expectation).is_always
     }
-    whole_run_guarantees = {*requested_guarantees, *built_in_guarantees(scenario)}
+    whole_run_guarantees = {*requested_guarantees, *list_built_in_guarantees(scenario)}
     prebuilt = _build_tracker_guarantees(whole_run_guarantees, scenario, verifier)
 
     checkers: list[Checker] = []
     for expectation in scenario.expect:
-        wording = expectation.say or expectation.required or requirement(expectation, names)
+        wording = expectation.say or expectation.required or describe_requirement(expectation, names)
         worded_expectation = with_fields(expectation, required=wording)
         checkers.append(_build_checker(worded_expectation, scenario, verifier, names, folds, prebuilt))
 
     # The protocol guarantees nothing if more offices are Byzantine than it tolerates.
     severity: Literal["must", "should"] = "must" if is_within_fault_bound(scenario) else "should"
-    for name in built_in_guarantees(scenario):
+    for name in list_built_in_guarantees(scenario):
         if name in requested_guarantees:
             continue
         guarantee = build_guarantee(name, scenario, verifier, prebuilt.pop(name, None))
         # Whether an injected fault took effect does not depend on what the protocol tolerates.
-        checkers.append(GuaranteeChecker(guarantee, severity="must" if name == ON_STRIKES else severity))
+        checkers.append(GuaranteeChecker(guarantee, severity="must" if name == FAULTS_STRIKE else severity))
     return tuple(checkers)
 
 
@@ -129,9 +140,9 @@ def _build_tracker_guarantees(names: set[str], scenario: Scenario, verifier: Ver
     guarantees = {
         name: GUARANTEES[name](scenario, verifier)
         for name in _TRACKER_GUARANTEES
-        if name in names and not refounds(scenario)
+        if name in names and not has_refounding(scenario)
     }
-    share_tracker(guarantee for guarantee in guarantees.values() if isinstance(guarantee, Reader))
+    share_tracker(guarantee for guarantee in guarantees.values() if isinstance(guarantee, TrackedGuarantee))
     return guarantees
 
 
@@ -139,18 +150,18 @@ def _build_checker(
     expectation: Expectation,
     scenario: Scenario,
     verifier: Verifier,
-    names: Names,
+    names: DisplayNames,
     folds: Folds | None,
     prebuilt: dict[str, Guarantee],
 ) -> Checker:
     """Build the checker of one expectation. A guarantee that it takes from `prebuilt` is removed from there."""
     match expectation.check:
         case Always(name) if name == AGREE_AFTER_FAULTS and expectation.within_us is not None:
-            arguments = (expectation.within_us, backlog_entry_us(scenario), find_forged_steps(scenario))
+            arguments = (expectation.within_us, compute_backlog_entry_us(scenario), find_forged_steps(scenario))
             agreement = build_for_each_ledger(name, scenario, lambda _: RegistersAgreeAfterFaults(*arguments))
             return GuaranteeChecker(agreement, expectation)
         case Always(name):
-            prebuilt_guarantee = prebuilt.pop(name, None) if when_of(expectation).is_always else None
+            prebuilt_guarantee = prebuilt.pop(name, None) if build_window(expectation).is_always else None
             guarantee = build_guarantee(name, scenario, verifier, prebuilt_guarantee)
             return GuaranteeChecker(guarantee, expectation, is_asked=_answers_question(expectation, name, scenario))
         case Outcome():
@@ -160,7 +171,7 @@ def _build_checker(
         case AtEnd():
             return AtEndChecker(expectation, names)
         case Limit():
-            return limit_checker(expectation, scenario, folds)
+            return build_limit_checker(expectation, scenario, folds)
         case Power():
             return PowerChecker(expectation, scenario)
         case Decision():
@@ -171,7 +182,7 @@ def _build_checker(
             return LegalEffectChecker(expectation, steps, scenario.law)
         case DealEnds():
             return DealChecker(expectation)
-        case RanksFrom() | Settles() if unknown_law := of_unknown_law(expectation.check, scenario):
+        case RanksFrom() | Settles() if unknown_law := find_offices_with_unknown_law(expectation.check, scenario):
             return UnknownLawChecker(expectation, unknown_law)
         case RanksFrom():
             return RankChecker(expectation)
@@ -187,18 +198,18 @@ def _build_checker(
             assert_never(expectation.check)
 
 
-def limit_checker(expectation: Expectation, scenario: Scenario, folds: Folds | None) -> Checker:
+def build_limit_checker(expectation: Expectation, scenario: Scenario, folds: Folds | None) -> Checker:
     """Build the checker of a limit on a metric of one ledger."""
     assert isinstance(expectation.check, Limit), expectation
     metric = expectation.check.metric
     plugin = scenario.plugin(metric)
     if plugin and plugin.kind == "metric":
-        return LimitChecker(expectation, metric_from(plugin))
+        return LimitChecker(expectation, build_plugin_metric(plugin))
 
     payers: Sequence[OfficeId] = ()
-    if metric in PAID:
+    if metric in OFFICE_COST_METRICS:
         payers = [office.code for office in scenario.offices]
-    return LimitChecker(expectation, gauge(metric, folds, scenario), payers)
+    return LimitChecker(expectation, build_metric(metric, folds, scenario), payers)
 
 
 def _answers_question(expectation: Expectation, guarantee_name: str, scenario: Scenario) -> bool:
@@ -223,12 +234,12 @@ def _find_voting_period(scenario: Scenario, step_id: str) -> Micros:
 # ---- feeding events ------------------------------------------------------------------------------
 
 
-def watcher(checkers: Sequence[Checker]) -> Listeners:
+def build_listeners(checkers: Sequence[Checker]) -> Listeners:
     """Build the trace listeners that pass each event, during the run, to the checkers that watch its type."""
     handlers_by_type: dict[type[Event], list[Watcher]] = {}
     for checker in checkers:
         for event_type in checker.watches:
-            handlers_by_type.setdefault(event_type, []).append(handler_of(checker, event_type))
+            handlers_by_type.setdefault(event_type, []).append(find_event_handler(checker, event_type))
     return {event_type: tuple(handlers) for event_type, handlers in handlers_by_type.items()}
 
 
@@ -243,12 +254,12 @@ def show_events(checkers: Sequence[Checker], records: Iterable[TimedEvent], fold
     for checker in checkers:
         if checker in copy_counters:
             continue
-        handlers = {event_type: handler_of(checker, event_type) for event_type in checker.watches}
+        handlers = {event_type: find_event_handler(checker, event_type) for event_type in checker.watches}
         if Sent in handlers:
             handlers[PackedMessages] = handlers[Sent]
-        readers.append(one_by_one(handlers))
+        readers.append(build_dispatching_reader(handlers))
 
-    (folds or Folds()).show(records, without_copies(copy_counters), *readers)
+    (folds or Folds()).show(records, build_deduplicating_reader(copy_counters), *readers)
 
 
 def show_messages(checkers: Sequence[Checker], records: Iterable[TimedEvent], folds: Folds | None = None) -> None:
@@ -256,27 +267,27 @@ def show_messages(checkers: Sequence[Checker], records: Iterable[TimedEvent], fo
 
     A trace does not call its listeners for messages. If the run did not store them, message metrics stay untested.
     """
-    handlers = [handler_of(checker, Sent) for checker in checkers if Sent in checker.watches]
-    readers = [one_by_one({Sent: handler, PackedMessages: handler}) for handler in handlers]
+    handlers = [find_event_handler(checker, Sent) for checker in checkers if Sent in checker.watches]
+    readers = [build_dispatching_reader({Sent: handler, PackedMessages: handler}) for handler in handlers]
     (folds or Folds()).show(records, *readers)
 
 
 # ---- combining verdicts --------------------------------------------------------------------------
 
 
-def overall(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
+def combine_verdicts(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
     """Combine the verdicts of all `must` checks into the result of the run. With `strict`, `should` checks count too.
 
     One violation fails the run, and an untested expectation makes it "not tested". A built-in guarantee with nothing to
     check (no certificate, say) is ignored, unless nothing at all was checked. One that was active when the run stopped
     early does count. `faults-strike` says nothing about the offices, so it alone cannot make a run pass.
     """
-    required_verdicts = [verdict for verdict in verdicts if is_needed(verdict.severity, strict=strict)]
+    required_verdicts = [verdict for verdict in verdicts if decides_verdict(verdict.severity, strict=strict)]
     if any(verdict.finding is Finding.DOES_NOT_HOLD for verdict in required_verdicts):
         return Finding.DOES_NOT_HOLD
 
     active_verdicts = [verdict for verdict in required_verdicts if not verdict.built_in or verdict.checks]
-    is_nothing_checked = all(verdict.built_in and verdict.id == ON_STRIKES for verdict in active_verdicts)
+    is_nothing_checked = all(verdict.built_in and verdict.id == FAULTS_STRIKE for verdict in active_verdicts)
     if is_nothing_checked:
         return Finding.NOT_TESTED
     if any(verdict.finding is Finding.NOT_TESTED for verdict in active_verdicts):
@@ -284,7 +295,7 @@ def overall(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
     return Finding.HOLDS
 
 
-def judged_in_time(scenario: Scenario, verdicts: Iterable[Verdict], lateness: Lateness) -> tuple[Verdict, ...]:
+def discount_late_verdicts(scenario: Scenario, verdicts: Iterable[Verdict], lateness: Lateness) -> tuple[Verdict, ...]:
     """Mark the checks that depend on timing as not tested, if a live run fell too far behind its schedule.
 
     The events then happened at other times than the scenario says. A simulated run is never late.

@@ -11,9 +11,9 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from ipchain.checkers.verdict import CheckCount, TimedEvent, observation_sentence
-from ipchain.metrics.plugin_metric import Recorded
+from ipchain.metrics.plugin_metric import PluginEventLog
 from ipchain.names import Micros
-from ipchain.plugins.mistakes import call_plugin, line_of, make_plugin_error, place_of
+from ipchain.plugins.mistakes import call_plugin, find_user_line, format_source_location, make_plugin_error
 from ipchain.plugins.plugin import Plugin
 from ipchain.trace import Event, Sent
 
@@ -24,7 +24,7 @@ class PluginCheck:
     def __init__(self, plugin: Plugin) -> None:
         self.name = plugin.name
         self.tally = CheckCount()
-        self._recorded = Recorded(plugin)
+        self._recorded = PluginEventLog(plugin)
         self.watches: tuple[type[Event], ...] = self._recorded.watches
         self._runs_at_end = plugin.description.is_whole_run
         self._code = plugin.code()
@@ -77,9 +77,9 @@ class PluginCheck:
         if evidence:
             event_offices = (getattr(event, "office", None) for _, event in evidence)
             offices = [office for office in event_offices if office]
-            self.tally.break_(now, "plugin.broken", offices, evidence, at=now, said=message)
+            self.tally.record_violation(now, "plugin.broken", offices, evidence, at=now, said=message)
         else:
-            self.tally.break_(now, "plugin.broken-run", (), (), said=message)
+            self.tally.record_violation(now, "plugin.broken-run", (), (), said=message)
 
     def _find_violation(self, function: Callable[..., Any], arguments: tuple[object, ...]) -> str | None:
         """Call the function and return the message of the violation that it reports, or None if the check passes."""
@@ -88,8 +88,8 @@ class PluginCheck:
             if inspect.isgenerator(result):
                 result = next(result, None)
         except AssertionError as error:
-            file, line = line_of(error)
-            return str(error) or f"{linecache.getline(file, line).strip()} ({place_of(file, line)})"
+            file, line = find_user_line(error)
+            return str(error) or f"{linecache.getline(file, line).strip()} ({format_source_location(file, line)})"
 
         if hasattr(result, "item"):  # a NumPy boolean
             result = result.item()

@@ -9,7 +9,7 @@ from typing import ClassVar, Final, Literal
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import CheckResult, observation_sentence, untested
+from ipchain.checkers.verdict import CheckResult, build_untested_result, observation_sentence
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.recovery.diagnosis import RECOVERY, Action
 from ipchain.trace import (
@@ -26,7 +26,7 @@ from ipchain.trace import (
     StoreOpened,
 )
 
-ACTIONS: Final = {rule.case.value: rule.action for rule in RECOVERY}
+RECOVERY_ACTIONS: Final = {rule.case.value: rule.action for rule in RECOVERY}
 """The recovery action of an office for each state of its disk that `StoreOpened` can report."""
 
 
@@ -56,17 +56,17 @@ class Heights:
         """Every office that was ever up, sorted by code."""
         return tuple(sorted(self._history))
 
-    def greatest_at(self, time_us: Micros) -> Height:
+    def find_max_height(self, time_us: Micros) -> Height:
         """Return the greatest height committed anywhere up to and including this time, or 0 if there is none."""
         return bisect_right(self._first_commit_times, time_us)
 
-    def of_office(self, office: OfficeId, time_us: Micros) -> Height:
+    def find_office_height(self, office: OfficeId, time_us: Micros) -> Height:
         """Return the office's height at this time, or 0 if it had never been up."""
         times, heights = self._history.get(office, ((), ()))
         index = bisect_right(times, time_us)
         return heights[index - 1] if index else 0
 
-    def reached_at(self, office: OfficeId, height: Height, since: Micros = 0) -> Micros | None:
+    def find_time_reached(self, office: OfficeId, height: Height, since: Micros = 0) -> Micros | None:
         """Return when the office reached this height (>= 1), or None if it never did.
 
         Reaching the height does not count if the office had lost it again by the time `since`.
@@ -97,7 +97,7 @@ class Quarantine:
         office = event.office
         if type(event) is StoreOpened and not event.may_vote:
             self._quarantined.add(office)
-            if ACTIONS.get(event.row) not in {Action.HALT, Action.REFUSE}:
+            if RECOVERY_ACTIONS.get(event.row) not in {Action.HALT, Action.REFUSE}:
                 self._starting_with_loss.add(office)  # the next `OfficeStarted` belongs to this start
         elif type(event) is StoreOpened:
             self._starting_with_loss.discard(office)
@@ -181,7 +181,7 @@ class Timeline:
         """Return when the fault ended or the step was decided, or None if that has not happened."""
         return self._end_times.get(name)
 
-    def last_fault_end(self) -> Micros | None:
+    def find_last_fault_end(self) -> Micros | None:
         """Return the latest time at which a fault ended, or None if none has ended."""
         return max((self._end_times[name] for name in self._fault_start_times if name in self._end_times), default=None)
 
@@ -259,7 +259,7 @@ def _subtract_windows(start: Micros, end: Micros, holes: tuple[Window, ...]) -> 
     return tuple(remaining)
 
 
-class Ending:
+class RunEnding:
     """How a run ended, and which offices were stopped then. For checks that query every office at the end."""
 
     __slots__ = ("_timeline", "stopped")
@@ -277,8 +277,10 @@ class Ending:
         elif not event.up:
             self.stopped[event.office] = None
 
-    def cut_short(self, end: Micros) -> CheckResult | None:
+    def check_completed(self, end: Micros) -> CheckResult | None:
         """Return a not-tested result if the run was cut short, or None if it reached its planned end."""
         if self._timeline.completed:
             return None
-        return untested(observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
+        return build_untested_result(
+            observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+        )

@@ -96,7 +96,7 @@ class CheckResult(Struct, frozen=True):
     evidence: tuple[TimedEvent, ...] = ()
 
 
-def verdict_on(expectation: Expectation, result: CheckResult) -> Verdict:
+def build_verdict(expectation: Expectation, result: CheckResult) -> Verdict:
     """Combine an expectation and its result into a verdict."""
     return Verdict(
         id=expectation.id,
@@ -115,13 +115,13 @@ def verdict_on(expectation: Expectation, result: CheckResult) -> Verdict:
     )
 
 
-def untested(observed: str) -> CheckResult:
+def build_untested_result(observed: str) -> CheckResult:
     """Build the result of a check that was not tested; `observed` gives the reason."""
     return CheckResult(Finding.NOT_TESTED, observed, checks=0)
 
 
 @replaceable
-class FirstBreak(Struct, frozen=True):
+class FirstViolation(Struct, frozen=True):
     """The first violation of a check: its time, the offices, a description, and the events that show it."""
 
     at: Micros
@@ -137,7 +137,7 @@ class CheckCount:
 
     def __init__(self) -> None:
         self.checks = 0
-        self.breach: FirstBreak | None = None
+        self.breach: FirstViolation | None = None
         self.untested = ""
         """A specific reason why the guarantee was not tested."""
         self.missed = ""
@@ -147,12 +147,12 @@ class CheckCount:
         self.held = ""
         """A description of how the guarantee held, if it can hold in more than one way."""
 
-    def break_(
+    def record_violation(
         self, now: Micros, key: str, offices: Sequence[OfficeId], evidence: Sequence[TimedEvent], **facts: object
     ) -> None:
         """Record a violation at `now`. `key` and `facts` are passed to `observation_sentence`."""
         if self.breach is None:
-            self.breach = FirstBreak(
+            self.breach = FirstViolation(
                 now, tuple(sorted(set(offices))), observation_sentence(key, **facts), tuple(evidence)
             )
 
@@ -161,7 +161,7 @@ Handlers = Mapping[type[Event], Callable[[Micros, Any], None]]
 """The optional `handlers` of a checker or guarantee: callbacks by event type, called instead of `observe`."""
 
 
-def handler_of(watcher: "Checker | Guarantee", event_type: type[Event]) -> Watcher:
+def find_event_handler(watcher: "Checker | Guarantee", event_type: type[Event]) -> Watcher:
     """Return the watcher's handler for this event type, or its `observe` if it has none."""
     handlers: Handlers = getattr(watcher, "handlers", {})
     return handlers.get(event_type, watcher.observe)

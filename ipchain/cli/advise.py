@@ -11,24 +11,24 @@ from typing import Annotated
 from cyclopts import Parameter
 from msgspec.structs import replace
 
-from ipchain.cli.comparisons import cache_path, print_advice, progress_display
-from ipchain.cli.deadline import terminated_like_interrupted
+from ipchain.cli.comparisons import build_cache_path, open_progress_display, print_advice
+from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, RunsFolder, check_jobs, check_seed, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, RunsFolder, check_jobs, check_seed, flag
 from ipchain.cli.printer import Printer
-from ipchain.cli.report import Lang, Open, try_to_show
+from ipchain.cli.report import Lang, Open, try_open_in_browser
 from ipchain.experiment.advice import search
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.problems import ScenarioError
-from ipchain.report.comparison.folder import file_comparison
-from ipchain.report.folder import PAGE, point_latest, ready
+from ipchain.report.comparison.folder import save_comparison
+from ipchain.report.folder import PAGE, point_latest, prepare_runs_folder
 from ipchain.report.provenance import Stopwatch
 from ipchain.scenario.needs.reading import examine_needs
-from ipchain.sentences.catalogue import language_of
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.catalogue import parse_language
+from ipchain.sentences.visible_text import encode_json_file
 
 
 def advise(
@@ -42,25 +42,25 @@ def advise(
     runs: RunsFolder = Path("runs"),
     lang: Lang = "",
     open_it: Open = False,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Recommend a configuration for the needs of a consortium."""
-    language = language_of(lang) if lang else None
+    language = parse_language(lang) if lang else None
     check_jobs(jobs, scheduler)
     check_seed(seed)
     needs, problems = examine_needs(file)
     if needs is None:
         raise ScenarioError(problems)
     print_problems(problems, form="text")
-    ready(runs)
+    prepare_runs_folder(runs)
 
     printer = Printer(output, alone=False)
     stopwatch = Stopwatch()
-    with terminated_like_interrupted(), progress_display(printer, "advising") as on_progress:
+    with treat_termination_as_interrupt(), open_progress_display(printer, "advising") as on_progress:
         result = search.advise(
             needs if seed is None else replace(needs, seed=seed),
             where=WorkerPool(jobs, scheduler or None),
-            cache=RunCache(cache_path(needs.name, needs.source, runs)),
+            cache=RunCache(build_cache_path(needs.name, needs.source, runs)),
             fresh=fresh,
             progress=on_progress,
         )
@@ -68,12 +68,12 @@ def advise(
     invocation = stopwatch.invocation("ipchain", *sys.argv[1:])
     seed_option = () if seed is None else ("--seed", str(seed))
     rerun_command = shlex.join(["ipchain", "advise", file, *seed_option])
-    folder = file_comparison(result.comparison(), runs, invocation, rerun_command, language=language).folder
+    folder = save_comparison(result.comparison(), runs, invocation, rerun_command, language=language).folder
     point_latest(runs, folder.name)
 
     exit_code = print_advice(result.advice, folder, language, printer)
     if output.json:
-        print_json(as_json(result.advice))
+        print_json(encode_json_file(result.advice))
     if open_it:
-        try_to_show(folder / PAGE)
+        try_open_in_browser(folder / PAGE)
     return exit_code

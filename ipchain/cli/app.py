@@ -20,7 +20,7 @@ from msgspec import Struct
 from ipchain.cli.exit_codes import Exit
 from ipchain.errors import ComputerError, InvariantViolation, NothingToRun, UsageError, require_linux
 from ipchain.problems import ScenarioError, has_errors, truncate
-from ipchain.report.build import version_line
+from ipchain.report.build import format_version_line
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
 
@@ -220,7 +220,7 @@ _DESCRIPTION: Final = """\
 ipchain is a consensus network simulator for intellectual-property offices.
 Everything is simulated and has no legal effect."""
 
-TEN_LINES: Final = f"""\
+SHORT_HELP: Final = f"""\
 {_DESCRIPTION}
 
   ipchain init demo              create a folder with an example scenario
@@ -244,7 +244,7 @@ _ENVIRONMENT_HELP: Final = (
     "Each option has an environment variable: --no-color is IPCHAIN_NO_COLOR, and so on. The option wins.\n\n"
 )
 
-MORE: Final = "\nMore: "
+HINT_SEPARATOR: Final = "\nMore: "
 """Separates a usage error from its hint."""
 
 _BUG_MESSAGE: Final = (
@@ -260,9 +260,9 @@ def main(words: Sequence[str] | None = None) -> int:
         os.environ["COLUMNS"] = str(_MIN_COLUMNS)
 
     if not arguments:
-        return _run_reporting_errors(lambda: _print_text(TEN_LINES))
+        return _run_reporting_errors(lambda: _print_text(SHORT_HELP))
     if arguments == ("--version",):
-        return _run_reporting_errors(lambda: _print_text(version_line()))
+        return _run_reporting_errors(lambda: _print_text(format_version_line()))
     with _apply_allow_code(arguments) as remaining_arguments:
         return _run_reporting_errors(lambda: _dispatch(remaining_arguments or ("--help",)), arguments)
 
@@ -302,20 +302,20 @@ def _dispatch(arguments: tuple[str, ...]) -> Exit:
     if any(verb.name == verb_name and verb.group == "Real offices" for verb in VERBS):
         require_linux(f"'ipchain {verb_name}'")
     if any("latest" in argument for argument in arguments):
-        from ipchain.report.folder import behind_latest  # noqa: PLC0415 - few commands name a run
+        from ipchain.report.folder import resolve_latest  # noqa: PLC0415 - few commands name a run
 
-        arguments = tuple(map(behind_latest, arguments))
+        arguments = tuple(map(resolve_latest, arguments))
 
-    command = _parsed(arguments)
+    command = _parse_command(arguments)
     return Exit(command() or Exit.HELD)
 
 
 @gc_paused()  # this imports the verb, and imports leave no garbage worth collecting
-def _parsed(arguments: tuple[str, ...]) -> Callable[[], Exit | None]:
+def _parse_command(arguments: tuple[str, ...]) -> Callable[[], Exit | None]:
     """Parse the command line, and return the verb's function with its arguments bound. Raises UsageError."""
     from cyclopts import App, CycloptsError, Group, Parameter  # noqa: PLC0415 - `--version` does not need it
 
-    app = App(name="ipchain", version=version_line, help=_DESCRIPTION, help_format="plaintext")
+    app = App(name="ipchain", version=format_version_line, help=_DESCRIPTION, help_format="plaintext")
     group_names = dict.fromkeys(verb.group for verb in VERBS)
     groups = {name: Group(name, sort_key=index) for index, name in enumerate(group_names)}
     app["--help"].group = app["--version"].group = Group("Options", sort_key=len(groups))
@@ -336,7 +336,7 @@ def _parsed(arguments: tuple[str, ...]) -> Callable[[], Exit | None]:
         command, bound, _ = app.parse_args(arguments, exit_on_error=False, print_error=False)
     except CycloptsError as error:
         verb_help = " ".join(("ipchain", *(error.command_chain or ()), "--help"))
-        raise UsageError(f"{' '.join(str(error).split())}{MORE}{verb_help}") from error
+        raise UsageError(f"{' '.join(str(error).split())}{HINT_SEPARATOR}{verb_help}") from error
     return partial(command, *bound.args, **bound.kwargs)
 
 
@@ -353,10 +353,12 @@ def _check_verb(argument: str) -> None:
     if argument in names or argument in _OPTIONS_WITHOUT_VERB:
         return
     if argument.startswith("-"):
-        raise UsageError(f"a verb comes first, for example 'ipchain run'; {argument} follows it{MORE}ipchain --help")
+        raise UsageError(
+            f"a verb comes first, for example 'ipchain run'; {argument} follows it{HINT_SEPARATOR}ipchain --help"
+        )
     close_matches = get_close_matches(argument, names, n=1)
     hint = f"; did you mean '{close_matches[0]}'?" if close_matches else f". Verbs: {', '.join(names)}."
-    raise UsageError(f"there is no verb '{argument}'{hint}{MORE}ipchain --help")
+    raise UsageError(f"there is no verb '{argument}'{hint}{HINT_SEPARATOR}ipchain --help")
 
 
 def _run_reporting_errors(command: Callable[[], Exit], arguments: tuple[str, ...] = ()) -> Exit:
@@ -403,7 +405,7 @@ def _report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
 
 def _report_expected_error(error: Exception, exit_code: Exit) -> Exit:
     # Only notes and the hint get their own lines; line breaks in the user's text are escaped.
-    message, separator, hint = str(error).partition(MORE)
+    message, separator, hint = str(error).partition(HINT_SEPARATOR)
     lines = "\n  ".join(map(escape_controls, (message, *getattr(error, "__notes__", ()))))
     _print_error(f"ipchain: {lines}{separator}{hint}\n(exit {exit_code.value})")
     return exit_code

@@ -8,8 +8,8 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, Quiet, flag
 from ipchain.errors import UsageError
-from ipchain.report.archive.citation import bibtex
-from ipchain.report.archive.writing import citation_of, run_folders, write_archive
+from ipchain.report.archive.citation import format_bibtex
+from ipchain.report.archive.writing import build_citation, find_run_folders, write_archive
 from ipchain.sentences.visible_text import escape_controls
 
 
@@ -22,7 +22,7 @@ def archive(
     quiet: Quiet = False,
 ) -> Exit:
     """Pack runs with their scenarios, inputs, versions and a citation into one file."""
-    folders = run_folders(runs or [Path("runs")])
+    folders = find_run_folders(runs or [Path("runs")])
     stem = next(iter(folders)) if len(folders) == 1 else "runs"
     path = _choose_path(out, default_name=f"{stem}.ipchain.zip")
     if path.exists() and not path.is_file():
@@ -30,7 +30,7 @@ def archive(
     if path.exists() and not force:
         raise UsageError(f"{path} is there already; write --force to replace it, or --out FILE")
 
-    citation = citation_of(folders, title, [author.strip() for author in authors if author.strip()])
+    citation = build_citation(folders, title, [author.strip() for author in authors if author.strip()])
     write_archive(path, folders, citation)
     if quiet:
         return Exit.HELD
@@ -38,7 +38,7 @@ def archive(
     lines = [f"{path}  {path.stat().st_size / 1000:,.0f} kB"]
     for name, run in citation.runs.items():
         lines.append(f"  {name}  {run.trace_sha256 or 'live: kept, but not repeated'}")
-    lines += ["", *bibtex(citation).splitlines(), ""]
+    lines += ["", *format_bibtex(citation).splitlines(), ""]
     if not citation.authors:
         lines.append("The scenarios name no author; add --author NAME.")
     lines.append("Give this file to 'ipchain run' to repeat its runs.")

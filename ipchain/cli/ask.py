@@ -11,25 +11,31 @@ from typing import Annotated, Final
 from cyclopts import Parameter
 from msgspec.structs import replace
 
-from ipchain.answers.asking import Offers, answer_to, kind_of, offers_of, question_from
-from ipchain.answers.compose import warnings_of
+from ipchain.answers.asking import (
+    Offers,
+    answer_question,
+    build_question,
+    list_answerable_questions,
+    parse_question_kind,
+)
+from ipchain.answers.compose import list_warnings
 from ipchain.answers.model import Asked, Rerun
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, RunsFolder, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, RunsFolder, flag
 from ipchain.cli.printer import Printer
 from ipchain.errors import UsageError
 from ipchain.report.data.stored import StoredFacts
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
-from ipchain.report.folder import behind_latest
-from ipchain.report.terminal import question_lines
-from ipchain.scenario.sections.metric_words import PAID
-from ipchain.scenario.sections.questions import SLOTS
+from ipchain.report.folder import resolve_latest
+from ipchain.report.terminal_answer import format_explained_question
+from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
+from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.sentences.catalogue import ENGLISH, Language, language_of, or_english
+from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.visible_text import encode_json_file
 from ipchain.suggestions import format_short_list
 
 _RUNS: Final = Path("runs")
@@ -39,7 +45,7 @@ _say: Final = Section("asking")
 
 def ask(
     run: Annotated[Path, Parameter(help="The folder of a run, or its name below the folder of all runs: latest.")],
-    kind: Annotated[str, Parameter(help=f"{', '.join(SLOTS)}. Without it, the questions are listed.")] = "",
+    kind: Annotated[str, Parameter(help=f"{', '.join(QUESTION_SLOTS)}. Without it, the questions are listed.")] = "",
     value: Annotated[
         str, Parameter(help="The right, step, party, guarantee or metric. Without it, those of this kind are listed.")
     ] = "",
@@ -60,11 +66,11 @@ def ask(
     why: Annotated[bool, flag("--why", help="Search for the steps, faults and settings that decide.")] = False,
     lang: Annotated[str, flag("--lang", help="The language of the answer: en or zh.")] = "",
     runs: RunsFolder = _RUNS,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Put a question to a stored run, or list the questions that it can answer."""
-    requested_language = language_of(lang) if lang else None
-    question_kind = kind_of(kind) if kind else None
+    requested_language = parse_language(lang) if lang else None
+    question_kind = parse_question_kind(kind) if kind else None
     slot_options = {"at_office": at_office, "as_of": as_of, "right": right, "deal": deal, "stat": stat}
     slots = {slot: text for slot, text in slot_options.items() if text}
 
@@ -75,11 +81,11 @@ def ask(
     hint = f"\nMore: {shlex.join(list_command)}"
 
     for slot in slots:
-        if question_kind and slot not in SLOTS[question_kind]:
-            kinds = ", ".join(name for name, accepted_slots in SLOTS.items() if slot in accepted_slots)
+        if question_kind and slot not in QUESTION_SLOTS[question_kind]:
+            kinds = ", ".join(name for name, accepted_slots in QUESTION_SLOTS.items() if slot in accepted_slots)
             raise UsageError(f"'{question_kind}' takes no {_format_flag(slot)}; leave it out, or ask one of {kinds}")
     # A question needs a subject. That is the value, or an option that takes its place.
-    subject_slots = {"deal", SLOTS[question_kind][0] if question_kind else ""}
+    subject_slots = {"deal", QUESTION_SLOTS[question_kind][0] if question_kind else ""}
     is_list = not value and subject_slots.isdisjoint(slots)
     if (is_list or not question_kind) and (slots or but_for or why):
         raise UsageError(f"these options need a question, such as 'owner RIGHT' or 'outcome STEP'{hint}")
@@ -87,40 +93,40 @@ def ask(
     terminal = Printer(output, alone=True).terminal
     with gc_paused():
         stored = StoredFacts(folder, lambda note: output.quiet or print(note, file=sys.stderr))
-        language = requested_language or or_english(stored.scenario.language)
+        language = requested_language or language_or_english(stored.scenario.language)
 
     response: Asked | Offers
     if question_kind is None or is_list:
-        response = offers_of(stored.facts(), partial(_format_ask_command, command), question_kind or "")
+        response = list_answerable_questions(stored.facts(), partial(_format_ask_command, command), question_kind or "")
         response = replace(response, rerun=stored.rerun)
         list_all = bool(question_kind or output.verbose)
         lines: Iterable[Block] = _describe_offers(response, language, command, list_all=list_all)
     else:
         try:
-            question = question_from(stored.scenario, question_kind, value or None, slots, but_for)
+            question = build_question(stored.scenario, question_kind, value or None, slots, but_for)
         except UsageError as error:
             raise UsageError(f"{error}{hint}") from None
         needs_rerun = bool(but_for or why)
         facts = stored.played() if needs_rerun else stored.facts()
-        response = replace(answer_to(facts, question, searches=why), rerun=stored.rerun)
+        response = replace(answer_question(facts, question, searches=why), rerun=stored.rerun)
 
         # The folder lacks the sizes of the stores, and has a checker's observations only in English. A rerun has both.
-        if question.name in PAID:
+        if question.name in OFFICE_COST_METRICS:
             is_incomplete = response.value == "unknown"
         else:
             is_incomplete = question_kind == "always" and language != ENGLISH
         if is_incomplete and response.value != "yes" and not needs_rerun and stored.repeats():
             # A translation is no reason to answer for a run that ended differently.
             has_other_outcomes = stored.rerun is not None and bool(stored.rerun.differences)
-            if question.name in PAID or not has_other_outcomes:
+            if question.name in OFFICE_COST_METRICS or not has_other_outcomes:
                 facts = stored.played()
-                response = replace(answer_to(facts, question), rerun=stored.rerun)
+                response = replace(answer_question(facts, question), rerun=stored.rerun)
 
-        terminal.draw(Paragraph(warning.in_language(language), "bad") for warning in warnings_of(facts))
-        lines = question_lines(response, language, verbose=1)
+        terminal.draw(Paragraph(warning.in_language(language), "bad") for warning in list_warnings(facts))
+        lines = format_explained_question(response, language, verbose=1)
 
     if output.json:
-        print_json(as_json(response))
+        print_json(encode_json_file(response))
     elif not output.quiet:
         terminal.draw(_describe_rerun(response.rerun, language))
         terminal.draw(lines)
@@ -140,7 +146,7 @@ def _find_run_folder(run: Path, runs: Path) -> Path:
     """
     if run.exists():
         return run
-    below_runs = Path(behind_latest(str(runs / run)))
+    below_runs = Path(resolve_latest(str(runs / run)))
     if below_runs.is_dir():
         return below_runs
 

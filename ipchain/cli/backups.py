@@ -21,7 +21,7 @@ from ipchain.cli.running_office import connect_when_ready
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
 from ipchain.node.control_client import OfficeGone, RequestRefused
-from ipchain.node.first_store import new_key_words
+from ipchain.node.first_store import format_new_key_command
 from ipchain.node.keys import read_consortium
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import copy_store, restore_store
@@ -30,14 +30,14 @@ from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
 
 Office = Annotated[str, Parameter(help="The code of the office, such as EM.")]
-Copy = Annotated[Path, Parameter(help="The file with the copy.")]
+BackupFile = Annotated[Path, Parameter(help="The file with the copy.")]
 Folder = Annotated[Path | None, flag("--folder", help="The office's own folder; network/offices/OFFICE when left out.")]
 Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folder when left out.")]
 
 _NO_VOTE_NOTICE: Final = "It will follow the others and answer, but not vote: it may have voted since the backup."
 
 
-def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = None) -> Exit:
+def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Data = None) -> Exit:
     """Copy everything that an office has recorded into a new file, also while it runs.
 
     Exit code 1: the backup is made, but a deposit is missing or damaged in it.
@@ -102,7 +102,7 @@ def _copy_durably(source: Path, destination: Path) -> None:
 
 def restore(
     office: Office,
-    copy: Copy,
+    copy: BackupFile,
     /,
     *,
     consortium: Annotated[Path, flag("--consortium", help="The consortium file, the same at every office.")],
@@ -125,7 +125,7 @@ def restore(
     summary = f"{office} has its records of the copy again, in {data_folder}; run 'ipchain node' without --new"
     print(escape_controls(summary))
     print(_NO_VOTE_NOTICE)
-    new_key_advice = new_key_words(office, office_folder / "keys", str(consortium))
+    new_key_advice = format_new_key_command(office, office_folder / "keys", str(consortium))
     print(escape_controls(f"It votes again under a new key: {new_key_advice}"))
     print("Stop every office before that; docs/operating.md, 'Lost disk', has the steps.")
     return Exit.HELD

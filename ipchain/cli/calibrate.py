@@ -12,18 +12,18 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 
-from ipchain.cli.diagnostics import print_ignored
+from ipchain.cli.diagnostics import print_ignored_settings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Force, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, Output, flag
 from ipchain.cli.scenarios import write_files
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.calibration import Fidelity, Pair, compare_ledgers
+from ipchain.experiment.calibration import Fidelity, LatencyPair, compare_ledgers
 from ipchain.experiment.transports import Speed
 from ipchain.node.measured_costs import ROUNDS, Costs, measure_costs
 from ipchain.scenario.loader import load
-from ipchain.scenario.sections.costs import prices_text
-from ipchain.scenario.yaml.writing import quoted
+from ipchain.scenario.sections.costs import format_prices
+from ipchain.scenario.yaml.writing import quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
 
 _COST_LABELS: Final = {
@@ -55,13 +55,13 @@ def calibrate(
         Path | None, flag("--costs", help="Also write the processor's costs as a file for 'costs' in a scenario.")
     ] = None,
     force: Force = False,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Measure what signing, the disk and the broker cost here, for simulations."""
     if not disk.is_dir():
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
 
-    scenarios = [load(name, overrides=overrides, on_advice=print_ignored) for name in against]
+    scenarios = [load(name, overrides=overrides, on_advice=print_ignored_settings) for name in against]
     with _create_scratch_folder(disk) as folder:
         costs = measure_costs(Path(folder))
     if costs_file is not None:
@@ -104,13 +104,13 @@ def _describe_costs(costs: Costs, costs_file: Path | None) -> Iterator[str]:
     # The costs file already covers the time to seal and open a frame, so only the broker's hop remains.
     yield f"    handling: {round(costs.hop_ns / 1000)} us"
     yield "  costs:"
-    yield f"    file: {quoted(escape_controls(costs_file.name))}"
+    yield f"    file: {quote_if_needed(escape_controls(costs_file.name))}"
     yield "The file belongs into the scenario's folder."
 
 
 def _format_costs_file(costs: Costs) -> Iterator[str]:
     yield f"# What the work of an office costs on one computer: medians of {ROUNDS}, from 'ipchain calibrate'."
-    yield from (f"{key}: {text}" for key, text in prices_text(costs.prices).items())
+    yield from (f"{key}: {text}" for key, text in format_prices(costs.prices).items())
     yield "multicast: yes  # the broker makes the copies"
     yield ""
 
@@ -132,14 +132,14 @@ def _format_latency_table(comparisons: list[Fidelity], transport: str) -> Iterat
             yield "  This computer was too late for the live run: the difference is meaningless."
 
 
-def _format_latency_cells(pair: Pair) -> str:
+def _format_latency_cells(pair: LatencyPair) -> str:
     simulated = _format_duration(pair.simulated_us * 1000)
     live = _format_duration(pair.live_us * 1000)
     deviation = f"{float(pair.off):+.1%}"
     return f"{simulated:>12} {live:>12} {deviation:>8}"
 
 
-def _format_deviation_flag(pair: Pair) -> str:
+def _format_deviation_flag(pair: LatencyPair) -> str:
     return "  too far" if pair.is_near is False else ""
 
 

@@ -6,14 +6,14 @@ from typing import Annotated, Final
 
 from cyclopts import Parameter
 
-from ipchain.cli.exit_codes import Exit, strongest
+from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Force, Json, flag
 from ipchain.cli.verify import EXITS, Lang
 from ipchain.report.certificate_files import write_certificates
 from ipchain.report.verification import say
-from ipchain.sentences.catalogue import ENGLISH, language_of
-from ipchain.sentences.visible_text import as_json, escape_controls
+from ipchain.sentences.catalogue import ENGLISH, parse_language
+from ipchain.sentences.visible_text import encode_json_file, escape_controls
 
 _CURRENT_FOLDER: Final = Path()
 
@@ -31,7 +31,7 @@ def certify(
     json: Json = False,
 ) -> Exit:
     """Write certificates with Ed25519 signatures. A run is played again for that."""
-    language = language_of(lang)
+    language = parse_language(lang)
     certificates = write_certificates(source, out, right=right, office=office, goods=goods, force=force)
 
     if json:
@@ -39,7 +39,7 @@ def certify(
         for certificate in certificates:
             paths = {"path": str(certificate.path), "keys_path": str(certificate.keys_path)}
             rows.append(paths | certificate.verification.as_json(language))
-        print_json(as_json(rows))
+        print_json(encode_json_file(rows))
     else:
         for certificate in certificates:
             path = str(certificate.path)
@@ -51,4 +51,4 @@ def certify(
             verify_command = shlex.join(["ipchain", "verify", path, "--keys", keys_path])
             print(f"  {escape_controls(verify_command)}")
 
-    return strongest(EXITS[certificate.verification.verdict] for certificate in certificates)
+    return pick_most_severe(EXITS[certificate.verification.verdict] for certificate in certificates)

@@ -11,16 +11,16 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from ipchain.cli.play import ComparisonDone, Done
+from ipchain.cli.play import FinishedComparison, FinishedRun
 from ipchain.errors import ComputerError
 from ipchain.experiment.plan import is_archive
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.document.blocks import Paragraph, Strong
-from ipchain.report.document.markdown import as_markdown
-from ipchain.report.folder import writable, write_whole
+from ipchain.report.document.markdown import render_markdown
+from ipchain.report.folder import check_writable, write_atomically
 from ipchain.report.github import append_job_summary, is_github
-from ipchain.report.junit import Suite, command_junit, junit, merged_junit
-from ipchain.report.markdown import sheets
+from ipchain.report.junit import JUnitSuite, format_command_junit, format_junit, merge_junit
+from ipchain.report.markdown import format_runs_markdown
 
 _SUGGESTED_ALTERNATIVE: Final = "another file"
 
@@ -32,23 +32,23 @@ class CiReports:
         self._junit_file = junit_file
         self._markdown_file = markdown_file
         self._has_job_summary = False
-        self.runs: list[Done] = []
-        self.comparisons: list[ComparisonDone] = []
+        self.runs: list[FinishedRun] = []
+        self.comparisons: list[FinishedComparison] = []
 
     def check_writable(self) -> None:
         """Raise ComputerError if a report file is not writable. Call this before the first run, to fail early."""
         for path in filter(None, (self._junit_file, self._markdown_file)):
-            writable(path, _SUGGESTED_ALTERNATIVE)
+            check_writable(path, _SUGGESTED_ALTERNATIVE)
 
     def write(self, problems: Sequence[str] = ()) -> None:
         """Write the reports. `problems` are errors of the command that belong to no run. Raises ComputerError."""
         errors = [Alert("command", is_error=True, message=problem) for problem in problems]
         if self._junit_file is not None:
-            write_whole(self._junit_file, self._format_junit(errors), _SUGGESTED_ALTERNATIVE)
+            write_atomically(self._junit_file, self._format_junit(errors), _SUGGESTED_ALTERNATIVE)
 
         markdown = self._format_markdown(errors)
         if self._markdown_file is not None:
-            write_whole(self._markdown_file, markdown, _SUGGESTED_ALTERNATIVE)
+            write_atomically(self._markdown_file, markdown, _SUGGESTED_ALTERNATIVE)
         if is_github(os.environ) and not self._has_job_summary:
             self._has_job_summary = True
             append_job_summary(os.environ, markdown)
@@ -63,15 +63,15 @@ class CiReports:
             self.write([f"The command did not finish: {' '.join(reason.split())}"])
 
     def _format_junit(self, errors: Sequence[Alert]) -> bytes:
-        suites = [Suite(run.shown.summary, run.planned.scenario, run.shown.took_us) for run in self.runs]
-        documents = [junit(suites), *(comparison.junit for comparison in self.comparisons)]
+        suites = [JUnitSuite(run.shown.summary, run.planned.scenario, run.shown.took_us) for run in self.runs]
+        documents = [format_junit(suites), *(comparison.junit for comparison in self.comparisons)]
         if errors:
-            documents.append(command_junit(errors))
-        return merged_junit(documents)
+            documents.append(format_command_junit(errors))
+        return merge_junit(documents)
 
     def _format_markdown(self, errors: Sequence[Alert]) -> str:
         alerts = [*(error.message for error in errors), *self._describe_alerts()]
-        sections = [as_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
+        sections = [render_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
 
         if self.runs:
             scenario_paths = {run.planned.scenario for run in self.runs}
@@ -81,7 +81,7 @@ class CiReports:
                 path = Path(run.planned.scenario)
                 label = path.name if name_counts[path.name] == 1 else str(path)
                 pages.append((run.shown.summary, label))
-            sections.append(sheets(pages, self.runs[0].shown.language))
+            sections.append(format_runs_markdown(pages, self.runs[0].shown.language))
 
         return "\n".join([*sections, *(comparison.markdown for comparison in self.comparisons)])
 

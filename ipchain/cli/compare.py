@@ -10,30 +10,35 @@ from cyclopts import Parameter
 from msgspec.structs import replace
 
 from ipchain.answers.what_changed import WhatChanged, what_changed
-from ipchain.cli.comparisons import code_of
+from ipchain.cli.comparisons import find_comparison_exit_code
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.estimates import describe_how_to_measure, figure_named, figures_of
+from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
 from ipchain.problems import InvalidValue
-from ipchain.report.comparison.build_summary import comparison_summary
+from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.folder import is_comparison, read_comparison, write_analysis
-from ipchain.report.comparison.side_by_side import put_side_by_side, side_lines
-from ipchain.report.comparison.terminal import answer_lines, broken_line, comparison_lines, figure_lines
-from ipchain.report.data.stored import stored_facts
+from ipchain.report.comparison.side_by_side import compare_stored_runs, format_cell_verdict_lines
+from ipchain.report.comparison.terminal import (
+    format_comparison_answer,
+    format_comparison_results,
+    format_metric_tables,
+    format_register_warning,
+)
+from ipchain.report.data.stored import restore_facts
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK, Terminal
 from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.sentences.catalogue import ENGLISH, Language, language_of, or_english
+from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.visible_text import encode_json_file
 from ipchain.suggestions import did_you_mean
 
-SEVERAL: Final = "name folders of runs, or the folder of one comparison"
+_ARGUMENTS_HINT: Final = "name folders of runs, or the folder of one comparison"
 _MAX_CHANGES_LISTED: Final = 8
 _say: Final = Section("what-changed")
 
@@ -46,24 +51,24 @@ def compare(
     ] = "",
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
     lang: Annotated[str, flag("--lang", help="The language of what changed between two runs: en or zh.")] = "",
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Compare stored runs with confidence intervals, or analyse a stored comparison again.
 
     Two single runs begin with the answers that differ.
     """
-    language = language_of(lang) if lang else None
+    language = parse_language(lang) if lang else None
     if not runs:
-        raise UsageError(f"say what to compare: {SEVERAL}\nMore: ipchain compare --help")
+        raise UsageError(f"say what to compare: {_ARGUMENTS_HINT}\nMore: ipchain compare --help")
     if len(runs) == 1 and is_comparison(runs[0]):
         return _reanalyse_comparison(runs[0], baseline, metrics, out, output)
     if any(is_comparison(run) for run in runs):
-        raise UsageError(f"a comparison stands by itself; {SEVERAL}")
+        raise UsageError(f"a comparison stands by itself; {_ARGUMENTS_HINT}")
     if out is not None:
         raise UsageError("--out is for comparisons; for single runs use --json")
 
     summaries = [read_summary(run) for run in runs]
-    table = put_side_by_side(summaries, baseline, lambda available: _parse_metrics(metrics, available))
+    table = compare_stored_runs(summaries, baseline, lambda available: _parse_metrics(metrics, available))
     terminal = Terminal(sys.stderr if output.json else sys.stdout, colour=False)
     if len(runs) == 2 and (output.json or not output.quiet):
         is_baseline_first = table.baseline == table.cells[0].name
@@ -72,10 +77,10 @@ def compare(
         terminal.draw(() if output.quiet else (*map(Paragraph, lines), BLANK))
 
     if not output.quiet:
-        terminal.draw(side_lines(table))
-        terminal.draw(figure_lines(table.figures, table.baseline, table.confidence))
+        terminal.draw(format_cell_verdict_lines(table))
+        terminal.draw(format_metric_tables(table.figures, table.baseline, table.confidence))
     if output.json:
-        print_json(as_json(table))
+        print_json(encode_json_file(table))
     return Exit.HELD
 
 
@@ -91,7 +96,7 @@ def _find_changes(
     for folder in folders:
         try:
             with gc_paused():
-                run_facts = stored_facts(read_run(folder))
+                run_facts = restore_facts(read_run(folder))
         except DamagedRun as error:
             return None, [_say("damaged", why=str(error)).text(language or ENGLISH)]
         if run_facts is None:
@@ -99,7 +104,7 @@ def _find_changes(
         facts.append(run_facts)
 
     changes = what_changed(*facts)
-    language = language or or_english(facts[1].scenario.language)
+    language = language or language_or_english(facts[1].scenario.language)
     heading = _say("head", before=str(folders[0]), now=str(folders[1])).text(language)
     max_changes = None if output.verbose else _MAX_CHANGES_LISTED
     return changes, [heading, *(f"  {line}" for line in changes.lines(language, max_changes))]
@@ -110,13 +115,13 @@ def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path |
     if baseline and baseline not in comparison.cells:
         hint = did_you_mean(baseline, comparison.cells) or f"cells: {', '.join(comparison.cells)}"
         raise UsageError(f"--baseline {baseline}: there is no such cell; {hint}")
-    selected_metrics = _parse_metrics(metrics, figures_of(comparison.runs)) or None
-    summary = comparison_summary(comparison, figures=selected_metrics, baseline=baseline or None)
+    selected_metrics = _parse_metrics(metrics, list_metric_names(comparison.runs)) or None
+    summary = summarize_comparison(comparison, figures=selected_metrics, baseline=baseline or None)
 
     terminal = Terminal(sys.stderr if output.json else sys.stdout, colour=False)
     if not output.quiet:
-        terminal.draw(answer_lines(summary))
-        terminal.draw(comparison_lines(summary, made=0, took_us=0, verbose=output.verbose, tables=True))
+        terminal.draw(format_comparison_answer(summary))
+        terminal.draw(format_comparison_results(summary, made=0, took_us=0, verbose=output.verbose, tables=True))
     if out is not None:
         command = ["ipchain", "compare", str(folder)]
         if baseline:
@@ -125,17 +130,17 @@ def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path |
             command += ["--metrics", metrics]
         write_analysis(comparison, summary, out, shlex.join(command))
         terminal.draw([Paragraph(f"  written to {out}")])
-    terminal.draw(broken_line(summary))
+    terminal.draw(format_register_warning(summary))
     if output.json:
-        print_json(as_json(summary))
-    return code_of(summary)
+        print_json(encode_json_file(summary))
+    return find_comparison_exit_code(summary)
 
 
 def _parse_metrics(metrics: str, available: Sequence[str]) -> tuple[Compared, ...]:
     """Parse `--metrics`, given the names of the metrics that the runs have. Empty if it names none."""
     selected: dict[Compared, None] = {}
     for text in filter(None, (part.strip() for part in metrics.split(","))):
-        metric = figure_named(text, available)
+        metric = parse_metric(text, available)
         if isinstance(metric, InvalidValue):
             raise UsageError(f"--metrics {text}: {metric.message}; {metric.note or _suggest_metrics(text, available)}")
         if metric.name not in available:

@@ -17,44 +17,50 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import ComparisonDone, KeepTrace, RunSettings
-from ipchain.cli.printer import Printer, transport_label
+from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings
+from ipchain.cli.printer import Printer, describe_transport
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
 from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.workers import WorkerPool, each
+from ipchain.experiment.comparisons.workers import WorkerPool, map_in_parallel
 from ipchain.experiment.plan import PlannedComparison
 from ipchain.names import Micros
-from ipchain.report.advice.sheet import advice_lines
-from ipchain.report.advice.wording import headline
+from ipchain.report.advice.sheet import render_advice_lines
+from ipchain.report.advice.wording import describe_recommendation
 from ipchain.report.comparison import progress
 from ipchain.report.comparison.alerts import find_cell_alerts
-from ipchain.report.comparison.folder import FiledComparison, file_comparison, junit_of
+from ipchain.report.comparison.folder import SavedComparison, build_comparison_junit, save_comparison
 from ipchain.report.comparison.github import format_annotations
-from ipchain.report.comparison.kept_runs import gone, keep, wanted
-from ipchain.report.comparison.markdown import comparison_sheet
-from ipchain.report.comparison.questions import short_reply
+from ipchain.report.comparison.kept_runs import plan_rerun_jobs, remove_staging_folder, rerun_and_store
+from ipchain.report.comparison.markdown import format_comparison_markdown
+from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.comparison.terminal import answer_lines, broken_line, comparison_lines, conclusion, header
+from ipchain.report.comparison.terminal import (
+    format_comparison_answer,
+    format_comparison_conclusion,
+    format_comparison_header,
+    format_comparison_results,
+    format_register_warning,
+)
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import PAGE
-from ipchain.report.folder_names import LONGEST, slug
+from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 from ipchain.report.github import is_github
 from ipchain.report.provenance import Stopwatch
-from ipchain.scenario.describing.writer import kept_source
-from ipchain.sentences.catalogue import Language, or_english
-from ipchain.sentences.visible_text import as_json
+from ipchain.scenario.describing.writer import select_source_to_store
+from ipchain.sentences.catalogue import Language, language_or_english
+from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import VERSION, code_sha256
 
-CACHE: Final = ".finished"
+CACHE_FOLDER: Final = ".finished"
 """The cache of finished runs, below the runs folder."""
 
-MOST_KEPT_FAILURES: Final = 3
+MAX_SAVED_FAILURES: Final = 3
 """How many failing runs per cell get a full folder by default."""
 
 
 @dataclass(frozen=True, slots=True)
-class Work:
+class ExecutionOptions:
     """Workers, time budget and cache use for the comparisons of a command."""
 
     jobs: int | None
@@ -65,43 +71,47 @@ class Work:
 
 
 def run_comparison(
-    planned: PlannedComparison, settings: RunSettings, options: Work, printer: Printer
-) -> ComparisonDone:
+    planned: PlannedComparison, settings: RunSettings, options: ExecutionOptions, printer: Printer
+) -> FinishedComparison:
     """Run, save and print one comparison."""
     quiet = printer.output.quiet
     draw = printer.terminal.draw
-    heading = header(planned, VERSION, transport_label(settings))
+    heading = format_comparison_header(planned, VERSION, describe_transport(settings))
     printer.announce(settings, planned.scenario.duration_us * planned.runs)
-    rerun_command = planned.command or reproduce(planned, settings)
-    with progress_display(printer, "comparing") as on_progress:
+    rerun_command = planned.command or format_comparison_command(planned, settings)
+    with open_progress_display(printer, "comparing") as on_progress:
         comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress)
 
     summary = saved.summary
-    exit_code = code_of(summary)
-    junit = junit_of(summary, saved.advice, planned.named, rerun_command)
-    markdown = comparison_sheet(summary, rerun_command)
+    exit_code = find_comparison_exit_code(summary)
+    junit = build_comparison_junit(summary, saved.advice, planned.named, rerun_command)
+    markdown = format_comparison_markdown(summary, rerun_command)
     if saved.advice is not None:
         exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
-        return ComparisonDone(saved.folder, exit_code, as_json(summary), junit, markdown)
+        return FinishedComparison(saved.folder, exit_code, encode_json_file(summary), junit, markdown)
 
     if not quiet:
-        draw((*answer_lines(summary), heading))
+        draw((*format_comparison_answer(summary), heading))
     printer.print_lines(f"  damaged: {damaged}" for damaged in comparison.damaged)
     if not quiet:
-        draw(comparison_lines(summary, made=comparison.made, took_us=elapsed_us, verbose=printer.output.verbose))
+        draw(
+            format_comparison_results(summary, made=comparison.made, took_us=elapsed_us, verbose=printer.output.verbose)
+        )
         if saved.outcome == "identical":
             printer.print_lines([f"  Identical to the comparison that was in {saved.folder}."])
         elif summary.beside:
             printer.print_lines([f"  Beside {summary.beside}, which has other inputs."])
     if not quiet or exit_code is not Exit.HELD:
-        draw(conclusion(summary, saved.folder, rerun_command, exit_code.value))
+        draw(format_comparison_conclusion(summary, saved.folder, rerun_command, exit_code.value))
     if is_github(os.environ):
         printer.print_lines(format_annotations(summary, planned.named))
 
     alerts = tuple(_describe_alerts(summary))
     if quiet:
         printer.print_lines(f"  {alert}" for alert in alerts)
-    return ComparisonDone(saved.folder, exit_code, as_json(summary), junit, markdown, broken_line(summary), alerts)
+    return FinishedComparison(
+        saved.folder, exit_code, encode_json_file(summary), junit, markdown, format_register_warning(summary), alerts
+    )
 
 
 def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:
@@ -110,22 +120,24 @@ def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:
             yield f"{summary.made_from.scenario}, {cell}: {alert.message}"
 
 
-def progress_display(printer: Printer, name: str) -> AbstractContextManager[progress.OnProgress]:
+def open_progress_display(printer: Printer, name: str) -> AbstractContextManager[progress.OnProgress]:
     """Open a progress bar on a terminal, or else plain lines on standard error. Show nothing under `--quiet`."""
     if printer.output.quiet:
-        return nullcontext(progress.silence)
+        return nullcontext(progress.ignore_progress)
     if printer.is_terminal:
-        return progress.bar(printer.terminal.stream, name)
-    return progress.plain_lines(sys.stderr, name)
+        return progress.show_progress_bar(printer.terminal.stream, name)
+    return progress.show_progress_lines(sys.stderr, name)
 
 
 def print_advice(advice: Advice, folder: Path, language: Language | None, printer: Printer) -> Exit:
     """Print saved advice, and return its exit code: success if a configuration fits, even if other trials failed."""
-    language = language or or_english(advice.language)
+    language = language or language_or_english(advice.language)
     if not printer.output.quiet or not advice.fits:
-        printer.terminal.draw([Paragraph(headline(advice).text(language), "strong" if advice.fits else "bad")])
+        printer.terminal.draw(
+            [Paragraph(describe_recommendation(advice).text(language), "strong" if advice.fits else "bad")]
+        )
     if not printer.output.quiet:
-        printer.terminal.draw(advice_lines(advice, language))
+        printer.terminal.draw(render_advice_lines(advice, language))
         printer.print_lines([f"  {folder / PAGE}"])
     return Exit.HELD if advice.fits else Exit.NOT_HELD
 
@@ -133,16 +145,16 @@ def print_advice(advice: Advice, folder: Path, language: Language | None, printe
 def _run_and_save(
     planned: PlannedComparison,
     settings: RunSettings,
-    options: Work,
+    options: ExecutionOptions,
     rerun_command: str,
     on_progress: Callable[[Standing], None],
-) -> tuple[Comparison, FiledComparison, Micros]:
+) -> tuple[Comparison, SavedComparison, Micros]:
     """Run what is not cached, evaluate all runs, and write the folder. Ctrl-C and SIGTERM keep the results so far.
 
     Return the comparison, what was saved, and the elapsed time. Raises ComputerError and InvariantViolation.
     """
     stopwatch = Stopwatch()
-    cache = RunCache(cache_path(planned.scenario.name, kept_source(planned.scenario), settings.runs))
+    cache = RunCache(build_cache_path(planned.scenario.name, select_source_to_store(planned.scenario), settings.runs))
     comparison = compare(
         planned.scenario,
         cells=[cell.choice for cell in planned.cells],
@@ -158,23 +170,23 @@ def _run_and_save(
         fail_fast=options.fail_fast,
         allow_large=planned.selection.allow_large,
         progress=on_progress,
-        reader=short_reply,
+        reader=build_short_reply,
     )
 
-    staging_folder = settings.runs / f".{slug(planned.scenario.name, LONGEST)}.kept"
+    staging_folder = settings.runs / f".{slugify(planned.scenario.name, MAX_NAME_LENGTH)}.kept"
     try:
         _save_full_runs(comparison, settings, options, staging_folder)
         invocation = stopwatch.invocation(*settings.command)
         full_runs_folder = staging_folder if staging_folder.is_dir() else None
-        saved = file_comparison(
+        saved = save_comparison(
             comparison, settings.runs, invocation, rerun_command, full_runs_folder, settings.language, planned.advice
         )
     finally:
-        gone(staging_folder)
+        remove_staging_folder(staging_folder)
     return comparison, saved, invocation.took_us
 
 
-def code_of(summary: ComparisonSummary) -> Exit:
+def find_comparison_exit_code(summary: ComparisonSummary) -> Exit:
     """Return the exit code for the result of one comparison."""
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED
@@ -185,7 +197,7 @@ def code_of(summary: ComparisonSummary) -> Exit:
     return Exit.HELD
 
 
-def reproduce(planned: PlannedComparison, settings: RunSettings) -> str:
+def format_comparison_command(planned: PlannedComparison, settings: RunSettings) -> str:
     """Format the command that reproduces this comparison."""
     selection = planned.selection
     arguments = ["ipchain", "run", planned.named]
@@ -210,26 +222,28 @@ def reproduce(planned: PlannedComparison, settings: RunSettings) -> str:
     return shlex.join(arguments)
 
 
-def cache_path(name: str, source: bytes, runs: Path) -> Path:
+def build_cache_path(name: str, source: bytes, runs: Path) -> Path:
     """Return the path of the cache file. There is one per scenario text and code version, which keeps it small."""
     input_hash = hashlib.sha256(source + code_sha256().encode()).hexdigest()[:12]
-    return runs / CACHE / f"{slug(name, LONGEST - 13)}-{input_hash}.jsonl"
+    return runs / CACHE_FOLDER / f"{slugify(name, MAX_NAME_LENGTH - 13)}-{input_hash}.jsonl"
 
 
-def _save_full_runs(comparison: Comparison, settings: RunSettings, options: Work, staging_folder: Path) -> None:
+def _save_full_runs(
+    comparison: Comparison, settings: RunSettings, options: ExecutionOptions, staging_folder: Path
+) -> None:
     """Save the selected runs in full by running them again. Live runs cannot be repeated, and are skipped."""
-    gone(staging_folder)
+    remove_staging_folder(staging_folder)
     keep_trace = settings.keep_trace or ("none" if comparison.comparing.needs else "failures")
     selected_runs = tuple(_select_runs_to_save(comparison, keep_trace))
     if not selected_runs or comparison.ended == "interrupted" or comparison.transport != "simulated":
         return
 
     pool = WorkerPool(options.jobs)
-    tasks = wanted(comparison, selected_runs, staging_folder, settings.command, settings.language)
+    tasks = plan_rerun_jobs(comparison, selected_runs, staging_folder, settings.command, settings.language)
     try:
-        tuple(each(keep, tasks, pool))
+        tuple(map_in_parallel(rerun_and_store, tasks, pool))
     except KeyboardInterrupt:
-        gone(staging_folder)
+        remove_staging_folder(staging_folder)
 
 
 def _select_runs_to_save(comparison: Comparison, keep_trace: KeepTrace) -> Iterator[tuple[str, int]]:
@@ -240,7 +254,7 @@ def _select_runs_to_save(comparison: Comparison, keep_trace: KeepTrace) -> Itera
             yield from ((cell, run.seed) for run in complete_runs)
         elif keep_trace == "failures":
             failed_runs = [run for run in complete_runs if comparison.word_of(run) == "does-not-hold"]
-            yield from ((cell, run.seed) for run in failed_runs[:MOST_KEPT_FAILURES])
+            yield from ((cell, run.seed) for run in failed_runs[:MAX_SAVED_FAILURES])
 
 
 def _format_seed_ranges(seeds: Sequence[int]) -> Iterator[str]:

@@ -15,12 +15,19 @@ from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Force, flag
 from ipchain.cli.vouching import keys
 from ipchain.errors import ComputerError, UsageError
-from ipchain.identity.did import did_of, parts_of
+from ipchain.identity.did import format_did, parse_did
 from ipchain.identity.did import resolve as resolve_did
 from ipchain.identity.key_changes import RotateKey
 from ipchain.identity.key_history import Renewal
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.keys import ConsortiumFile, consortium_of, read_card, read_consortium, renewed, write_consortium
+from ipchain.node.keys import (
+    ConsortiumFile,
+    build_consortium,
+    read_card,
+    read_consortium,
+    renew_consortium,
+    write_consortium,
+)
 from ipchain.node.keys.changes import read_change
 from ipchain.scenario.loader import load
 from ipchain.sentences.visible_text import escape_controls
@@ -52,7 +59,7 @@ def make(
     if not force and os.path.lexists(out):
         raise UsageError(f"{out} is already there; choose another file, or --force to replace it")
 
-    consortium_file = consortium_of(office_cards[0].network, load(scenario), members)
+    consortium_file = build_consortium(office_cards[0].network, load(scenario), members)
     _write_file(out, consortium_file)
     print(escape_controls(f"made {out} with {len(members)} offices"))
     _print_summary(consortium_file)
@@ -78,7 +85,7 @@ def renew(
         if network != old_file.network:
             raise UsageError(f"this change is of the network '{network}', and {file} of '{old_file.network}'")
 
-    new_file = renewed(old_file, [signed_change for _, signed_change in key_changes], after)
+    new_file = renew_consortium(old_file, [signed_change for _, signed_change in key_changes], after)
     _write_file(out or file, new_file)
     print(escape_controls(f"renewed {out or file}"))
     _print_summary(new_file)
@@ -104,7 +111,7 @@ def show(
     recorded_keys = {tenure.key for role in KeyRole for tenure in tenures.get((office, role), ())}
     card_keys = {role: office_card.keys.of(role) for role in KeyRole}
     if office_card.network != consortium_file.network or not recorded_keys.issuperset(card_keys.values()):
-        print(escape_controls(f"The keys of {did_of(office_card.network, office)} on {card} are not in it."))
+        print(escape_controls(f"The keys of {format_did(office_card.network, office)} on {card} are not in it."))
         return Exit.NOT_HELD
 
     outdated_roles = [role.value for role, key in card_keys.items() if consortium_file.key_of(office, role) != key]
@@ -123,7 +130,7 @@ def resolve(
 ) -> Exit:
     """Print the DID document of an office as JSON, with the keys it had at a block."""
     consortium_file = read_consortium(file)
-    did_parts = parts_of(did)
+    did_parts = parse_did(did)
     key_height = consortium_file.epochs[-1] if height is None else height
 
     document = None

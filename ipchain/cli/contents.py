@@ -15,29 +15,29 @@ from typing import Annotated, Final, TypeVar
 from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.filing import action_of, enter
+from ipchain.cli.filing import parse_action, submit_request
 from ipchain.cli.options import flag
 from ipchain.cli.running_office import (
     Data,
     Folder,
     Running,
-    answered,
     connect_when_ready,
-    data_of,
-    mistyped,
-    office_code,
+    parse_office_code,
+    resolve_data_folder,
+    run_exchange,
+    to_usage_error,
 )
 from ipchain.errors import ComputerError, UsageError
-from ipchain.identity.confidential import MOST_TEXT_BYTES, Fingerprint
+from ipchain.identity.confidential import MAX_TEXT_BYTES, Fingerprint
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeOutdated
-from ipchain.node.deposit_checks import repair_advice
-from ipchain.node.disclosure_file import Judgement, file_of, judged, shown_in
+from ipchain.node.deposit_checks import format_repair_advice
+from ipchain.node.disclosure_file import Judgement, encode_disclosure_file, parse_disclosure_file, verify_disclosure
 from ipchain.node.keys import read_consortium
-from ipchain.node.presence import data_option
+from ipchain.node.presence import format_data_option
 from ipchain.node.storage.database import DatabaseFault
 from ipchain.node.storage.sqlite import SqliteDatabase
-from ipchain.node.storage.vault import packed_in
+from ipchain.node.storage.vault import read_packed_deposits
 from ipchain.office.confidential_request import deposit_request
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery, Question
@@ -45,13 +45,13 @@ from ipchain.problems import InvalidValue
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, Deposit, Erase, HandOut, Publish
 from ipchain.rights.calendar import is_ordinal
-from ipchain.rights.confidential_action import confidential_contents_of
+from ipchain.rights.confidential_action import find_confidential_contents
 from ipchain.rights.items import DEPOSIT_KINDS, Deposited
 from ipchain.rights.legal_profile import Term
-from ipchain.scenario.data.law_editions import edition_of
-from ipchain.scenario.yaml.values import legal_term
+from ipchain.scenario.data.law_editions import get_edition
+from ipchain.scenario.yaml.values import parse_legal_term
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.text_files import encoding_shown
+from ipchain.text_files import detect_encoding
 
 contents = App(
     name="contents",
@@ -106,11 +106,11 @@ def read(
 ) -> Exit:
     """Print a confidential text that your office may read."""
     query = ContentsQuery(OfficeId(entered_by or office), reference)
-    reply = _request_text(office, data_of(office, folder, data), query)
+    reply = _request_text(office, resolve_data_folder(office, folder, data), query)
     if reply.disclosed is None:
         return Exit.NOT_HELD
     if out is not None:
-        _write_private_file(out, file_of(reply.disclosed))
+        _write_private_file(out, encode_disclosure_file(reply.disclosed))
     print(escape_controls(f"{_describe_origin(reply.disclosed)}:"))
     for line in reply.disclosed.opening.text.splitlines():
         print(escape_controls(line))
@@ -141,17 +141,17 @@ def verify(
     if keep and office is None:
         raise UsageError("only an office can keep a text; write --office CODE")
     try:
-        disclosure = shown_in(file.read_bytes(), str(file))
+        disclosure = parse_disclosure_file(file.read_bytes(), str(file))
     except OSError as error:
         raise ComputerError(f"{file} cannot be read: {error.strerror}") from error
 
     content = disclosure.entry.content
     judgement: Judgement
     if consortium is not None:
-        judgement = judged(disclosure, read_consortium(consortium))
+        judgement = verify_disclosure(disclosure, read_consortium(consortium))
     else:
         assert office is not None
-        data_folder = data_of(office, folder, data)
+        data_folder = resolve_data_folder(office, folder, data)
         reason = _query_office(office, data_folder, ContentsCheck(disclosure, keep, code)).reason
         if reason == "wrong-code":
             print("The text is kept, but its access code is lost or damaged; repeat this with --code CODE.")
@@ -195,12 +195,12 @@ def restore(
 
     async def send_deposits(client: ControlClient) -> str:
         with closing(SqliteDatabase(backup, read_only=True)) as database:
-            for key, deposit_contents in packed_in(database):
+            for key, deposit_contents in read_packed_deposits(database):
                 await client.keep_contents(key, deposit_contents)
         return (await client.standing()).deposits
 
     try:
-        problem = _call_office(office, data_of(office, folder, data), send_deposits)
+        problem = _call_office(office, resolve_data_folder(office, folder, data), send_deposits)
     except DatabaseFault as error:
         raise UsageError(f"{backup} is no file that 'ipchain node backup' made, or it is damaged ({error})") from None
     print(escape_controls(f"That backup was not enough: {problem}" if problem else f"{office} misses no deposit."))
@@ -232,19 +232,19 @@ def deposit(
     if bool(entry) == bool(by) or (entry and right):
         raise UsageError("write --by PARTY for a deposit of its own, or else an act such as register right=...")
 
-    action: Action = action_of(entry[0], entry[1:]) if entry else Deposit(RightId(right), PartyId(by), kind)
-    text = _text_of(file, encoding)
-    data_folder = data_of(office, folder, data)
+    action: Action = parse_action(entry[0], entry[1:]) if entry else Deposit(RightId(right), PartyId(by), kind)
+    text = _read_text_file(file, encoding)
+    data_folder = resolve_data_folder(office, folder, data)
     request = deposit_request(
         action, _parse_offices(to), text, code=code, release=_parse_term(release), erase_after=_parse_term(erase_after)
     )
     _check_is_new(out)
     law = _call_office(office, data_folder, ControlClient.law).law
     if not clauses.DEPOSITS.is_in(law):
-        law_command = f"ipchain node law {office}{data_option(office, data_folder)}"
-        raise UsageError(f"the law {edition_of(law)} has no deposits; see '{law_command}'")
+        law_command = f"ipchain node law {office}{format_data_option(office, data_folder)}"
+        raise UsageError(f"the law {get_edition(law)} has no deposits; see '{law_command}'")
 
-    exit_code = enter(office, data_folder, request, reference, has_option=False)
+    exit_code = submit_request(office, data_folder, request, reference, has_option=False)
     if exit_code is not Exit.HELD:
         return exit_code
 
@@ -254,7 +254,7 @@ def deposit(
     if disclosure.opening.text != text:
         raise UsageError(f"'{reference}' names another text; choose another name")
     if out is not None:
-        _write_private_file(out, file_of(disclosure))
+        _write_private_file(out, encode_disclosure_file(disclosure))
     return Exit.HELD
 
 
@@ -272,7 +272,7 @@ def hand_out(
     data: Data = None,
 ) -> Exit:
     """Enter that other offices get a deposit, and write it into a file for them."""
-    data_folder = data_of(office, folder, data)
+    data_folder = resolve_data_folder(office, folder, data)
     readers = _parse_offices(to)
     _check_is_new(out)
     reply = _request_text(office, data_folder, ContentsQuery(OfficeId(entered_by or office), reference, code))
@@ -280,9 +280,9 @@ def hand_out(
         return Exit.NOT_HELD
 
     record = _require_deposit(reply, office, reference)
-    exit_code = enter(office, data_folder, HandOut(record.right, *record.key, readers), has_option=False)
+    exit_code = submit_request(office, data_folder, HandOut(record.right, *record.key, readers), has_option=False)
     if exit_code is Exit.HELD:
-        _write_private_file(out, file_of(reply.disclosed))
+        _write_private_file(out, encode_disclosure_file(reply.disclosed))
     return exit_code
 
 
@@ -297,10 +297,10 @@ def publish(
     data: Data = None,
 ) -> Exit:
     """Enter that a deposit of your office is open to everybody."""
-    data_folder = data_of(office, folder, data)
+    data_folder = resolve_data_folder(office, folder, data)
     reply = _query_office(office, data_folder, ContentsQuery(OfficeId(office), reference))
     record = _require_deposit(reply, office, reference)
-    return enter(office, data_folder, Publish(record.right, *record.key, PartyId(by)), has_option=False)
+    return submit_request(office, data_folder, Publish(record.right, *record.key, PartyId(by)), has_option=False)
 
 
 @contents.command
@@ -308,12 +308,12 @@ def erase(
     office: Running, reference: Reference, /, *, entered_by: EnteredBy = None, folder: Folder = None, data: Data = None
 ) -> Exit:
     """Make every office delete the text of a deposit and its salt. This cannot be undone."""
-    data_folder = data_of(office, folder, data)
+    data_folder = resolve_data_folder(office, folder, data)
     query = ContentsQuery(OfficeId(entered_by or office), reference)
     reply = _query_office(office, data_folder, query)
     record = _require_deposit(reply, office, reference)
     if reply.reason != "erased":
-        exit_code = enter(office, data_folder, Erase(record.right, *record.key), has_option=False)
+        exit_code = submit_request(office, data_folder, Erase(record.right, *record.key), has_option=False)
         if exit_code is not Exit.HELD:
             return exit_code
 
@@ -332,21 +332,21 @@ def _require_deposit(reply: Answer, office: str, reference: str) -> Deposited:
     raise UsageError(f"'{reference}' is no deposit: its text lies encrypted on the ledger, and stays there")
 
 
-def _text_of(file: Path, encoding: str) -> str:
+def _read_text_file(file: Path, encoding: str) -> str:
     """Read the text to deposit; `-` is standard input. The encoding is never guessed: the text is signed for good."""
-    max_bytes = 4 * (MOST_TEXT_BYTES + 1)  # the longest text in UTF-32, with its byte order mark
+    max_bytes = 4 * (MAX_TEXT_BYTES + 1)  # the longest text in UTF-32, with its byte order mark
     try:
         with nullcontext(sys.stdin.buffer) if str(file) == "-" else file.open("rb") as source:
             raw = source.read(max_bytes + 1)
     except OSError as error:
         raise UsageError(f"{file} cannot be read: {error.strerror}") from error
 
-    problem = f"{file} is no text of 1 to {MOST_TEXT_BYTES:,} bytes in UTF-8"
+    problem = f"{file} is no text of 1 to {MAX_TEXT_BYTES:,} bytes in UTF-8"
     try:
         text = ""
         if len(raw) <= max_bytes:
-            text = raw.decode(encoding_shown(raw) or encoding or "utf-8").removeprefix("\ufeff")
-        if 0 < len(text.encode()) <= MOST_TEXT_BYTES and "\0" not in text:
+            text = raw.decode(detect_encoding(raw) or encoding or "utf-8").removeprefix("\ufeff")
+        if 0 < len(text.encode()) <= MAX_TEXT_BYTES and "\0" not in text:
             return text
     except LookupError:
         raise UsageError(f"there is no encoding '{encoding}'; write for example windows-1252 or gb18030") from None
@@ -357,13 +357,13 @@ def _text_of(file: Path, encoding: str) -> str:
 
 def _parse_offices(codes: str) -> tuple[OfficeId, ...]:
     stripped_codes = (code.strip() for code in codes.split(","))
-    return tuple(dict.fromkeys(office_code(code) for code in stripped_codes if code))
+    return tuple(dict.fromkeys(parse_office_code(code) for code in stripped_codes if code))
 
 
 def _parse_term(text: str) -> Term | None:
-    term = legal_term(text) if text else None
+    term = parse_legal_term(text) if text else None
     if isinstance(term, InvalidValue):
-        raise mistyped(term)
+        raise to_usage_error(term)
     return term
 
 
@@ -379,14 +379,14 @@ def _request_text(office: str, data_folder: Path, query: ContentsQuery) -> Answe
     if reply.disclosed is not None:
         return reply
 
-    folder_option = data_option(office, data_folder)
+    folder_option = format_data_option(office, data_folder)
     is_damaged = reply.deposit and reply.reason == "not-as-committed"
     explanation = _UNREADABLE_REASONS["damaged" if is_damaged else reply.reason].format(
         office=office,
         entered_by=query.entered_by,
         reference=query.reference,
         at=folder_option,
-        repair=repair_advice(office, folder_option),
+        repair=format_repair_advice(office, folder_option),
     )
     print(escape_controls(f"This text cannot be read: {explanation}."))
     return reply
@@ -403,12 +403,12 @@ def _call_office(office: str, data_folder: Path, exchange: Callable[[ControlClie
         async with connect_when_ready(data_folder) as client:
             return await exchange(client)
 
-    return answered(office, connect_and_exchange())
+    return run_exchange(office, connect_and_exchange())
 
 
 def _describe_origin(disclosure: Disclosure) -> str:
     content = disclosure.entry.content
-    confidential = confidential_contents_of(disclosure.entry)
+    confidential = find_confidential_contents(disclosure.entry)
     assert confidential is not None, content.reference
 
     day = date.fromordinal(content.legal_date).isoformat() if is_ordinal(content.legal_date) else "an impossible day"

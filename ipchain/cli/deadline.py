@@ -11,12 +11,12 @@ from msgspec import Struct
 from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.problems import InvalidValue
-from ipchain.scenario.yaml.values import duration
+from ipchain.scenario.yaml.values import parse_duration
 
 
-def time_budget_us(text: str) -> Micros:
+def parse_time_budget(text: str) -> Micros:
     """Parse `--time-budget` into microseconds. Raises UsageError."""
-    budget_us = duration(text)
+    budget_us = parse_duration(text)
     if isinstance(budget_us, InvalidValue):
         raise UsageError(f"--time-budget: {budget_us.message}; {budget_us.note}")
     return budget_us
@@ -43,7 +43,7 @@ class Deadline(Struct, frozen=True):
 
 
 @contextmanager
-def terminated_like_interrupted() -> Iterator[None]:
+def treat_termination_as_interrupt() -> Iterator[None]:
     """Treat SIGTERM and SIGHUP like Ctrl-C, so that finished results are kept. Ignored signals stay ignored."""
 
     def interrupt(_number: int, _frame: FrameType | None) -> None:

@@ -7,18 +7,18 @@ from typing import Literal
 import msgspec
 
 from ipchain.cli.json_output import print_json
-from ipchain.problems import IGNORED, Problem, render
+from ipchain.problems import IGNORED_OPTION_CODE, Problem, render
 from ipchain.sentences.visible_text import escape_controls
 
-Format = Literal["text", "json", "github"]
+ProblemFormat = Literal["text", "json", "github"]
 
 
-def print_ignored(advice: Sequence[Problem]) -> None:
+def print_ignored_settings(advice: Sequence[Problem]) -> None:
     """Print only the advice on options and changes that have no effect."""
-    print_problems([problem for problem in advice if problem.code == IGNORED], "text")
+    print_problems([problem for problem in advice if problem.code == IGNORED_OPTION_CODE], "text")
 
 
-def print_problems(problems: Sequence[Problem], form: Format) -> None:
+def print_problems(problems: Sequence[Problem], form: ProblemFormat) -> None:
     """Print the problems: text for people on standard error, JSON and annotations on standard output."""
     match form:
         case "json":

@@ -16,11 +16,11 @@ import msgspec
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, RunsFolder, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, RunsFolder, flag
 from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
-from ipchain.report.build import dependencies, python_line, version_line
+from ipchain.report.build import describe_python, find_dependency_versions, format_version_line
 from ipchain.sentences.visible_text import escape_controls
 
 State = Literal["fine", "advice", "stops"]
@@ -56,7 +56,7 @@ def doctor(
     *,
     bug_report: Annotated[bool, flag("--bug-report", help="Print a block of Markdown to put into a report.")] = False,
     runs: RunsFolder = Path("runs"),
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Check this computer and say how to fix it. Exit code 0, or 4 when something stops ipchain from running."""
     findings = tuple(_run_checks(runs))
@@ -72,7 +72,7 @@ def doctor(
 
 def _run_checks(runs: Path) -> Iterable[Finding]:
     yield _check_python()
-    yield Finding("ipchain", "fine", version_line())
+    yield Finding("ipchain", "fine", format_version_line())
     yield from _check_packages()
     yield _check_terminal()
     yield _check_runs_folder(runs)
@@ -83,12 +83,12 @@ def _run_checks(runs: Path) -> Iterable[Finding]:
 
 def _check_python() -> Finding:
     if sys.version_info >= _OLDEST_PYTHON:
-        return Finding("python", "fine", python_line())
-    return Finding("python", "stops", python_line(), "install Python 3.11 or newer")
+        return Finding("python", "fine", describe_python())
+    return Finding("python", "stops", describe_python(), "install Python 3.11 or newer")
 
 
 def _check_packages() -> Iterable[Finding]:
-    for name, version in dependencies().items():
+    for name, version in find_dependency_versions().items():
         if version == "missing":
             yield Finding(f"package {name}", "stops", "missing", f"python -m pip install {name}")
         else:

@@ -47,11 +47,11 @@ _MOST_SEVERE_FIRST: Final = (
 _KEPT_BY_EXIT_ZERO: Final = (Exit.USAGE, Exit.COMPUTER, Exit.OUR_FAULT)
 
 
-def strongest(codes: Iterable[Exit]) -> Exit:
+def pick_most_severe(codes: Iterable[Exit]) -> Exit:
     """Return the most severe of the exit codes, or HELD if there are none."""
     return min(codes, key=_MOST_SEVERE_FIRST.index, default=Exit.HELD)
 
 
-def under_exit_zero(code: Exit) -> Exit:
+def apply_exit_zero(code: Exit) -> Exit:
     """Return the exit code under `--exit-zero`: 0, unless it is 2, 4 or 70."""
     return code if code in _KEPT_BY_EXIT_ZERO else Exit.HELD

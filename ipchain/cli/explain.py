@@ -10,13 +10,13 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import AllowLarge, flag
 from ipchain.names import OfficeId
-from ipchain.scenario.data.law_editions import cited_values
-from ipchain.scenario.data.offices import is_real, names_of, real_codes
+from ipchain.scenario.data.law_editions import format_cited_facts
+from ipchain.scenario.data.offices import index_office_names, is_real_office, list_real_offices
 from ipchain.scenario.describing import explain as explanations
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import SUFFIX, shipped_scenarios
+from ipchain.scenario.files import SUFFIX, list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.sentences.visible_text import escape_controls
 
 
@@ -33,13 +33,13 @@ def explain(
     if not _is_scenario(topic):
         return _print_text(_describe_office(topic) or explanations.explain(topic))
 
-    scenario = with_chaos(load(topic, allow_large=allow_large))
+    scenario = expand_random_faults(load(topic, allow_large=allow_large))
     if resolved:
         if isinstance(sys.stdout, TextIOWrapper) and not sys.stdout.isatty():
             sys.stdout.reconfigure(encoding="utf-8")  # it becomes a scenario file, whatever the locale
         return _print_text(dump_resolved_yaml(scenario))
     if timeline:
-        return _print_text("\n".join(explanations.timeline(scenario)))
+        return _print_text("\n".join(explanations.format_timeline(scenario)))
     return _print_text(explanations.explain_scenario(scenario))
 
 
@@ -55,7 +55,7 @@ def _is_scenario(topic: str) -> bool:
     """Return whether the topic is a path or the name of a shipped scenario, rather than a keyword or code."""
     if topic.endswith((SUFFIX, ".yaml", ".yml")) or "/" in topic or "\\" in topic:
         return True
-    shipped_names = {name.rpartition("/")[2] for name, _ in shipped_scenarios(with_large=True)}
+    shipped_names = {name.rpartition("/")[2] for name, _ in list_shipped_scenarios(with_large=True)}
     return topic in shipped_names or ("\0" not in topic and Path(topic).is_file())
 
 
@@ -64,11 +64,11 @@ def _describe_office(topic: str) -> str:
 
     No keyword of scenario files is also the name of an office, so this hides none.
     """
-    code = topic if is_real(topic) else names_of().get(topic.casefold(), "")
+    code = topic if is_real_office(topic) else index_office_names().get(topic.casefold(), "")
     if not code:
         return ""
-    introduction = f"{real_codes()[OfficeId(code)]}. Scenario files write its WIPO ST.3 code, {code}."
-    return "\n  ".join((f"{code}  (office)", introduction, *cited_values(OfficeId(code))))
+    introduction = f"{list_real_offices()[OfficeId(code)]}. Scenario files write its WIPO ST.3 code, {code}."
+    return "\n  ".join((f"{code}  (office)", introduction, *format_cited_facts(OfficeId(code))))
 
 
 def _print_text(text: str) -> Exit:

@@ -17,15 +17,15 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Plugin
 from ipchain.problems import truncate
-from ipchain.report.folder import writable
-from ipchain.search.exploration.diagram import story_diagram
-from ipchain.search.exploration.explore import Exploration, exploration
+from ipchain.report.folder import check_writable
+from ipchain.search.exploration.diagram import build_story_diagram
+from ipchain.search.exploration.explore import Exploration, build_exploration
 from ipchain.search.exploration.global_state import Allowed, Step
-from ipchain.search.exploration.search import Found, NoLongerApplies, Progress
-from ipchain.search.exploration.story_file import replay, save
+from ipchain.search.exploration.search import NoLongerApplies, Progress, SearchResult
+from ipchain.search.exploration.story_file import replay_story, save_story
 from ipchain.sentences.amounts import format_count
 
-USUAL: Final = Allowed()
+DEFAULT_LIMITS: Final = Allowed()
 
 
 def explore(
@@ -46,10 +46,10 @@ def explore(
             help="A story ends after this many timeouts; fewer leave time for more surprises.",
             whole=True,
         ),
-    ] = USUAL.rings,
+    ] = DEFAULT_LIMITS.rings,
     reads: Annotated[
         int, flag("--reads", help="Reads of the latest copy in one story, at any office and moment.", whole=True)
-    ] = USUAL.reads,
+    ] = DEFAULT_LIMITS.reads,
     worlds: Annotated[int, flag("--worlds", help="Stop after this many distinct states.", whole=True)] = 1_000_000,
     to: Annotated[Path | None, flag("--save", help="Write the story of what broke into this file.")] = None,
 ) -> Exit:
@@ -62,10 +62,10 @@ def explore(
     if min(surprises, rings, reads) < 0 or worlds < 1:
         raise UsageError("--surprises, --rings and --reads are 0 or more, --worlds 1 or more")
     if to is not None:
-        writable(to, "another file with --save FILE")
+        check_writable(to, "another file with --save FILE")
 
     limits = Allowed(rings=rings, reads=reads)
-    explorer = exploration(what, offices, limits, plugin)
+    explorer = build_exploration(what, offices, limits, plugin)
     result = explorer.run(surprises, worlds, _make_progress_callback())
     _clear_progress_line()
     for line in _summarise(explorer, limits, result, surprises):
@@ -75,7 +75,7 @@ def explore(
 
     _print_story(explorer, result.story, result.broken)
     if to is not None:
-        save(to, explorer, limits, result.broken, result.story)
+        save_story(to, explorer, limits, result.broken, result.story)
         code_option = " --allow-code" if plugin and plugin.files else ""
         print(f"\nAgain: ipchain explore {shlex.quote(str(to))}{code_option}")
     return Exit.NOT_HELD
@@ -84,12 +84,12 @@ def explore(
 def _find_plugin(model: str) -> Plugin | None:
     if model in MODELS:
         return None
-    from ipchain.scenario.plugins.reference import names_plugin, scenario_under  # noqa: PLC0415 - slow to load
+    from ipchain.scenario.plugins.reference import load_protocol_scenario, names_plugin  # noqa: PLC0415 - slow to load
 
-    return scenario_under(model).consensus.plugin if names_plugin(model) else None
+    return load_protocol_scenario(model).consensus.plugin if names_plugin(model) else None
 
 
-def _summarise(explorer: Exploration, limits: Allowed, result: Found, max_surprises: int) -> tuple[str, ...]:
+def _summarise(explorer: Exploration, limits: Allowed, result: SearchResult, max_surprises: int) -> tuple[str, ...]:
     progress = result.progress
     setup = f"{explorer.model}, {len(explorer.offices)} offices, {limits.entries} entries"
     coverage = f"{progress.worlds:,} worlds, the longest story has {progress.longest} steps"
@@ -132,7 +132,7 @@ def _format_surprises(count: int) -> str:
 
 def _replay_story(path: Path) -> Exit:
     try:
-        explorer, story, violation = replay(path, _find_plugin)
+        explorer, story, violation = replay_story(path, _find_plugin)
     except NoLongerApplies as error:
         print(f"NOT TESTED  {path}: {error}; the offices now send other messages")
         return Exit.NOT_TESTED
@@ -142,7 +142,7 @@ def _replay_story(path: Path) -> Exit:
 
 
 def _print_story(explorer: Exploration, story: tuple[Step, ...], violation: str) -> None:
-    for line, _ in story_diagram(explorer.next_steps, explorer.offices, story, violation).lines():
+    for line, _ in build_story_diagram(explorer.next_steps, explorer.offices, story, violation).lines():
         print(f"  {line}")
 
 

@@ -28,48 +28,48 @@ from ipchain.cli.running_office import (
     Data,
     Folder,
     Running,
-    answered,
     check_office,
     connect_when_ready,
-    data_of,
-    mistyped,
-    office_code,
-    until_set_or_gone,
+    parse_office_code,
+    resolve_data_folder,
+    run_exchange,
+    to_usage_error,
+    wait_until_set_or_gone,
 )
-from ipchain.cli.showing import share
+from ipchain.cli.showing import format_owner
 from ipchain.encoding import digest
 from ipchain.errors import ComputerError, IpchainError, UsageError
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
-from ipchain.node.local_network.state import status_advice
+from ipchain.node.local_network.state import format_status_advice
 from ipchain.office.confidential_request import DepositRequest
-from ipchain.office.state import is_entry_of
+from ipchain.office.state import is_entry_for_request
 from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED
 from ipchain.problems import InvalidValue, truncate
-from ipchain.rights.action_fields import action_with, fields_of
+from ipchain.rights.action_fields import build_action, list_action_fields
 from ipchain.rights.actions import DEPOSIT_VERBS, VERBS, Action, Awaits, Extend, HandOut, Homes, License, RoyaltyTerms
 from ipchain.rights.acts import ACTS
-from ipchain.rights.items import FEES, GROUNDS, ROYALTY
+from ipchain.rights.items import CHALLENGE_GROUNDS, FEES, ROYALTY
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.parts import ADVERTISE, GRANT
-from ipchain.scenario.reading.scalars import nice_class
+from ipchain.scenario.reading.scalars import parse_nice_class
 from ipchain.scenario.sections.steps.duties import Royalty
-from ipchain.scenario.yaml.money import CURRENCIES, money
-from ipchain.scenario.yaml.values import legal_term
-from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.scenario.yaml.money import CURRENCIES, parse_money
+from ipchain.scenario.yaml.values import parse_legal_term
+from ipchain.sentences.reasons import REGISTER_REASONS
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.suggestions import nearest
+from ipchain.suggestions import find_nearest_word
 from ipchain.trace import AdmissionRefused, EntryExecuted
 
 
-def action_of(act: str, details: tuple[str, ...]) -> Action:
+def parse_action(act: str, details: tuple[str, ...]) -> Action:
     """Parse an action from its verb and its KEY=VALUE fields. An omitted field is empty. Raises UsageError."""
     if act in DEPOSIT_VERBS:
         raise UsageError(f"'{act}' is about a text; write: ipchain contents {act} --help")
 
-    field_types = fields_of(_require_one_of("act", VERBS, act))
+    field_types = list_action_fields(_require_one_of("act", VERBS, act))
     fields: dict[str, Any] = {}
     for detail in details:
         key, equals_sign, text = detail.partition("=")
@@ -85,12 +85,12 @@ def action_of(act: str, details: tuple[str, ...]) -> Action:
     if fields.get("accept") is False:
         if not fields.get("reason"):
             raise UsageError("a refusal needs 'reason'; write for example reason=kind-not-kept")
-        _require_one_of("reason", OF_REGISTERS, fields["reason"])
+        _require_one_of("reason", REGISTER_REASONS, fields["reason"])
     if fields.get("field") and not fields.get("value"):
         raise UsageError("a correction of a field needs 'value'; write value=...")
     if act == "pay" and bool(fields.get("amount")) != bool(fields.get("currency")):
         raise UsageError("an amount needs its currency; write amount=850 currency=EUR, or neither")
-    return action_with(act, fields)
+    return build_action(act, fields)
 
 
 def _parse_field(key: str, field_type: Any, text: str) -> Any:
@@ -126,7 +126,7 @@ def _parse_share(text: str) -> Fraction:
 def _require_one_of(noun: str, choices: Collection[str], text: str) -> str:
     if text in choices:
         return text
-    suggestion = nearest(text, choices)
+    suggestion = find_nearest_word(text, choices)
     hint = f"did you mean '{suggestion}'? If not, " if suggestion else ""
     raise UsageError(f"there is no {noun} '{truncate(text)}'; {hint}write one of {', '.join(choices)}")
 
@@ -136,35 +136,37 @@ def _parse_nice_classes(text: str) -> tuple[int, ...]:
     if len(set(classes)) < len(classes):
         raise ValueError("a class is repeated")
     for number in classes:
-        parsed_class = nice_class(str(number))
+        parsed_class = parse_nice_class(str(number))
         if isinstance(parsed_class, InvalidValue):
-            raise mistyped(parsed_class)
+            raise to_usage_error(parsed_class)
     return classes
 
 
 def _parse_duties(text: str) -> tuple[tuple[OfficeId, str], ...]:
     pairs = (pair.partition(":") for pair in _parse_list(text))
-    return tuple((office_code(office), _require_one_of("fee", FEES, name)) for office, _, name in pairs)
+    return tuple((parse_office_code(office), _require_one_of("fee", FEES, name)) for office, _, name in pairs)
 
 
 def _parse_awaited_entries(text: str) -> Awaits:
     pairs = (pair.partition(":") for pair in _parse_list(text))
-    return tuple((office_code(office), _require_one_of("entry", (ADVERTISE, GRANT), verb)) for office, _, verb in pairs)
+    return tuple(
+        (parse_office_code(office), _require_one_of("entry", (ADVERTISE, GRANT), verb)) for office, _, verb in pairs
+    )
 
 
 def _parse_home_states(text: str) -> Homes:
     pairs = (pair.partition(":") for pair in _parse_list(text))
-    return tuple((PartyId(party), office_code(home)) for party, _, home in pairs)
+    return tuple((PartyId(party), parse_office_code(home)) for party, _, home in pairs)
 
 
 def _parse_royalty(text: str) -> RoyaltyTerms:
     amount_text, _, period_text = text.partition("/")
-    amount = money(amount_text)
-    period = legal_term(period_text)
+    amount = parse_money(amount_text)
+    period = parse_legal_term(period_text)
     if isinstance(amount, InvalidValue):
-        raise mistyped(amount)
+        raise to_usage_error(amount)
     if isinstance(period, InvalidValue):
-        raise mistyped(period)
+        raise to_usage_error(period)
     return Royalty(amount, period).terms
 
 
@@ -203,7 +205,7 @@ _PARSERS_BY_FIELD: Final[Mapping[str, _FieldParser]] = {
     "field": (lambda text: text and _require_one_of("correctable field", ["words"], text), "words"),
     "entry": (_parse_digest, "the 64 hexadecimal digits of an entry's digest"),
     **dict.fromkeys(("signed_on", "day"), (lambda text: date.fromisoformat(text).toordinal(), "a day: 2026-03-02")),
-    "ground": (partial(_require_one_of, "ground", GROUNDS), "a ground"),
+    "ground": (partial(_require_one_of, "ground", CHALLENGE_GROUNDS), "a ground"),
     "duty": (partial(_require_one_of, "duty", (*FEES, ROYALTY)), "a duty"),
     "duties": (_parse_duties, "offices and fees with commas, each once: DE:annual-fee"),
     "awaits": (_parse_awaited_entries, "offices with advertise or grant, such as EM:advertise,US:grant"),
@@ -222,7 +224,7 @@ _PARSERS_BY_TYPE: Final[Mapping[Any, _FieldParser]] = {
         (tuple[str, ...], tuple[PartyId, ...], tuple[RightId, ...]), (_parse_list, "words with commas, each once")
     ),
     tuple[OfficeId, ...]: (
-        lambda text: tuple(map(office_code, _parse_list(text))),
+        lambda text: tuple(map(parse_office_code, _parse_list(text))),
         "codes of offices with commas, each once: EM,AU",
     ),
 }
@@ -247,10 +249,12 @@ def file(
 
     Exit code 1: refused; 2: mistyped, nothing was submitted; 3: stored, but not final yet.
     """
-    return enter(office, data_of(office, folder, data), action_of(act, details), reference, on, json=json)
+    return submit_request(
+        office, resolve_data_folder(office, folder, data), parse_action(act, details), reference, on, json=json
+    )
 
 
-def enter(
+def submit_request(
     office: str,
     data_folder: Path,
     action: Action | DepositRequest,
@@ -290,7 +294,7 @@ def enter(
         return _EXIT_CODES[result.state]
 
     try:
-        return answered(office, exchange())
+        return run_exchange(office, exchange())
     except TimeoutError:
         raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {watcher.retry_advice}") from None
     except KeyboardInterrupt:
@@ -386,15 +390,17 @@ async def _submit_and_wait(
     if not is_new and not receipt.is_pending:
         return _Result("final", (*lines, "The first entry is final."), "", receipt.height, is_new=False)
 
-    await until_set_or_gone(client, watcher.is_executed, TIMEOUT_S)
+    await wait_until_set_or_gone(client, watcher.is_executed, TIMEOUT_S)
     execution = watcher.execution
     if execution is None and client.gone.is_set():
         message = f"{office} stored it, then stopped. Start it, and it continues with '{reference}'."
         return _Result("pending", (*lines, message), is_new=is_new)
     if execution is None:
         message = f"{office} has stored it and keeps sending it to the others; it is not final yet."
-        return _Result("pending", (*lines, message, f"See who is up with {status_advice(data_folder)}."), is_new=is_new)
-    if not is_entry_of(action, execution.body):  # a copy of this office used the reference first
+        return _Result(
+            "pending", (*lines, message, f"See who is up with {format_status_advice(data_folder)}."), is_new=is_new
+        )
+    if not is_entry_for_request(action, execution.body):  # a copy of this office used the reference first
         return conflict
 
     state = "refused" if execution.outcome == "refused" else "final"
@@ -426,10 +432,10 @@ def _describe_execution(office: str, execution: EntryExecuted) -> str:
         return f"final in block {execution.height}"
 
     status = execution.status_after or "known"
-    owners = f"; owned by {', '.join(share(*owner) for owner in execution.owners)}" if execution.owners else ""
+    owners = f"; owned by {', '.join(format_owner(*owner) for owner in execution.owners)}" if execution.owners else ""
     remark = f". {_describe_reason(execution.reason)}" if execution.reason else ""
     return f"final in block {execution.height}: {execution.right} is {status} at {office}{owners}{remark}"
 
 
 def _describe_reason(reason: str) -> str:
-    return f"{OF_REGISTERS.get(reason, reason)} ({reason})"
+    return f"{REGISTER_REASONS.get(reason, reason)} ({reason})"

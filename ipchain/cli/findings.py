@@ -10,21 +10,21 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
 from ipchain.cli.printer import Printer
-from ipchain.cli.report import show
+from ipchain.cli.report import open_in_browser
 from ipchain.errors import UsageError
 from ipchain.problems import truncate
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK
-from ipchain.report.findings.briefing import briefing
-from ipchain.report.findings.check import Checked, check, command_of
-from ipchain.report.findings.file import Finding, shipped_findings
-from ipchain.report.findings.shown import FindingShown, Shown, shown
-from ipchain.report.folder import on_this_computer
+from ipchain.report.findings.briefing import render_briefing
+from ipchain.report.findings.check import CheckedValue, check_findings, format_run_command
+from ipchain.report.findings.file import Finding, load_shipped_findings
+from ipchain.report.findings.shown import LocalizedFinding, LocalizedFindings, localize_findings
+from ipchain.report.folder import translate_os_errors
 from ipchain.report.page.words import Localizer
-from ipchain.scenario.yaml.writing import one_line
-from ipchain.sentences.catalogue import ENGLISH, Language, language_of
+from ipchain.scenario.yaml.writing import format_inline_yaml
+from ipchain.sentences.catalogue import ENGLISH, Language, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
@@ -41,10 +41,10 @@ def findings(
     ] = None,
     lang: Annotated[str, flag("--lang", help="The language: en or zh.")] = ENGLISH,
     open_it: Annotated[bool, flag("--open", help="Open the briefing when it is written.")] = False,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Print what the shipped scenarios show, check it by playing, or write the briefing."""
-    language = language_of(lang)
+    language = parse_language(lang)
     selected = _select_findings(which)
     if briefing_file is not None and which:
         raise UsageError("the briefing has all findings; leave out the numbers")
@@ -55,9 +55,9 @@ def findings(
         raise UsageError("--open needs a file to open; add --briefing briefing.html")
 
     terminal = Printer(output, alone=True).terminal
-    localized = shown(language)
+    localized = localize_findings(language)
     if checks:
-        results = check(list(selected.values()), lambda run_count: _announce_runs(run_count, output))
+        results = check_findings(list(selected.values()), lambda run_count: _announce_runs(run_count, output))
         if output.json:
             print_json(msgspec.json.encode(results))
         terminal.draw(_describe_checks(results, selected, quiet=output.quiet))
@@ -65,11 +65,11 @@ def findings(
             return Exit.NOT_HELD
 
     if briefing_file is not None:
-        with on_this_computer(briefing_file, "another file with --briefing"):
-            briefing_file.write_bytes(briefing(language))
+        with translate_os_errors(briefing_file, "another file with --briefing"):
+            briefing_file.write_bytes(render_briefing(language))
         terminal.draw([] if output.quiet else [Paragraph(escape_controls(str(briefing_file)))])
         if open_it:
-            show(briefing_file)
+            open_in_browser(briefing_file)
     elif output.json and not checks:
         texts = (text for stream in localized.streams for text in stream.findings if text.number in selected)
         print_json(msgspec.json.encode([_build_json_object(text, selected[text.number]) for text in texts]))
@@ -83,7 +83,7 @@ def findings(
 
 def _select_findings(names: Sequence[str]) -> dict[int, Finding]:
     """Return the findings with these numbers or ids, keyed by number. Without names, return all."""
-    all_findings = dict(enumerate(shipped_findings().findings, 1))
+    all_findings = dict(enumerate(load_shipped_findings().findings, 1))
     if not names:
         return all_findings
 
@@ -102,7 +102,9 @@ def _announce_runs(run_count: int, output: Output) -> None:
         print(_say("findings-playing", count=run_count), file=sys.stderr, flush=True)
 
 
-def _describe_checks(results: Sequence[Checked], selected: dict[int, Finding], *, quiet: bool) -> Iterator[Paragraph]:
+def _describe_checks(
+    results: Sequence[CheckedValue], selected: dict[int, Finding], *, quiet: bool
+) -> Iterator[Paragraph]:
     numbers_by_id = {finding.id: number for number, finding in selected.items()}
     failures = [result for result in results if not result.holds]
     for failure in failures:
@@ -120,7 +122,12 @@ def _describe_checks(results: Sequence[Checked], selected: dict[int, Finding], *
 
 
 def _describe_findings(
-    localized: Shown, selected: dict[int, Finding], language: Language, *, is_full_list: bool, with_values: bool
+    localized: LocalizedFindings,
+    selected: dict[int, Finding],
+    language: Language,
+    *,
+    is_full_list: bool,
+    with_values: bool,
 ) -> Iterator[Paragraph]:
     say = Localizer(language).say
 
@@ -153,15 +160,15 @@ def _describe_findings(
 def _describe_values(finding: Finding) -> Iterator[Paragraph]:
     """Yield each command, and below it the values that its runs produce, in the notation of the findings file."""
     for runs in finding.runs:
-        yield Paragraph(f"    $ {command_of(runs)}")
+        yield Paragraph(f"    $ {format_run_command(runs)}")
         for name, value in runs.values.items():
             fields = msgspec.to_builtins(value).items()
             definition = {key: "true" if setting is True else setting for key, setting in fields if key != "is"}
-            yield Paragraph(f"        {name} = {value.stated}   {one_line(definition)}", "faint")
+            yield Paragraph(f"        {name} = {value.stated}   {format_inline_yaml(definition)}", "faint")
     for name, ratio in finding.ratios.items():
         yield Paragraph(f"    {name} = {ratio.stated}   {ratio.of} / {ratio.to}", "faint")
 
 
-def _build_json_object(text: FindingShown, finding: Finding) -> dict[str, object]:
-    commands = [command_of(runs) for runs in finding.runs]
+def _build_json_object(text: LocalizedFinding, finding: Finding) -> dict[str, object]:
+    commands = [format_run_command(runs) for runs in finding.runs]
     return {**msgspec.structs.asdict(text), "stream": finding.stream, "values": finding.stated, "commands": commands}

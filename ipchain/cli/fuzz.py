@@ -21,32 +21,38 @@ from typing import Annotated, Final
 
 from cyclopts import Parameter
 
-from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
+from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import PLAIN, Output, check_jobs, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, check_jobs, flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.plan import cells_where
+from ipchain.experiment.plan import select_cells
 from ipchain.experiment.processes import Processes
 from ipchain.experiment.runner import Signatures
 from ipchain.names import MINUTE
-from ipchain.plugins.mistakes import BrokenProgram, PluginError, not_repeatable
+from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondeterminism_error
 from ipchain.problems import truncate
-from ipchain.report.build import commit
-from ipchain.report.folder import ready, writable, write_whole
-from ipchain.scenario.describing.writer import dump_resolved_yaml, files_beside
+from ipchain.report.build import find_commit
+from ipchain.report.folder import check_writable, prepare_runs_folder, write_atomically
+from ipchain.scenario.describing.writer import dump_resolved_yaml, list_companion_files
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import CellCoordinates
+from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.search.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
 from ipchain.search.fuzz.guidance import Corpus, Lineage
-from ipchain.search.fuzz.hash_seeds import SAME_TRACE, Process, begin, differing, started
-from ipchain.search.fuzz.law import LAW, smallest
-from ipchain.search.fuzz.ledgers import LEDGERS
-from ipchain.search.fuzz.overlay import not_judged
-from ipchain.search.fuzz.schedule import NEWEST, Draw, is_at_least, preload
+from ipchain.search.fuzz.hash_seeds import (
+    SAME_TRACE,
+    Process,
+    find_hash_seed_dependent,
+    send_first_schedule,
+    start_hash_seed_worker,
+)
+from ipchain.search.fuzz.law import LAW_TARGET, shrink_story
+from ipchain.search.fuzz.ledgers import LEDGERS_TARGET
+from ipchain.search.fuzz.overlay import count_dropped_expectations
+from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
@@ -66,7 +72,7 @@ _MAX_REPEATED: Final = 50
 
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Search:
+class FuzzOptions:
     """Which schedules, and for how long."""
 
     seeds: Annotated[
@@ -85,7 +91,7 @@ class Search:
     draw: Annotated[
         Draw,
         flag("--draw", help="The version of the generator. Only a numbered one keeps its schedules in later releases."),
-    ] = NEWEST
+    ] = LATEST_DRAW
     shard: Annotated[str, flag("--shard", help="Only this part of them: 1/4, 2/4, ... on four computers.")] = ""
     time_budget: Annotated[str, flag("--time-budget", help="Start no more schedules after this real time: 8min.")] = ""
     jobs: Annotated[int | None, flag("--jobs", help="Processes; one for each processor by default.", whole=True)] = None
@@ -106,14 +112,14 @@ class Search:
     ] = None
 
 
-_DEFAULT_OPTIONS: Final = Search()
+_DEFAULT_OPTIONS: Final = FuzzOptions()
 
 
 def fuzz(
     target: Annotated[str, Parameter(help="A model (raft, my.py:Class), 'ledgers', 'law', or a scenario.")],
     *,
-    search: Search = _DEFAULT_OPTIONS,
-    output: Output = PLAIN,
+    search: FuzzOptions = _DEFAULT_OPTIONS,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Run random fault schedules and look for violations."""
     is_open_ended = bool(search.time_budget) and search.seeds is None
@@ -123,16 +129,16 @@ def fuzz(
     if not seeds:
         print(f"no seed of {search.seeds or 'these'} is in the shard {search.shard}", file=sys.stderr)
         return Exit.NOTHING
-    if target == LAW and (search.guided or not is_at_least(search.draw, 3)):
+    if target == LAW_TARGET and (search.guided or not is_at_least(search.draw, 3)):
         option = "--guided varies faults" if search.guided else f"--draw {search.draw} has no legal stories"
-        raise UsageError(f"{option}, and '{LAW}' plays stories without faults; take it away")
+        raise UsageError(f"{option}, and '{LAW_TARGET}' plays stories without faults; take it away")
 
     cells = _select_cells(target, search.where)
     # Report an invalid scenario before the first run.
     first_schedule = schedule_of(target, seeds[0], cells, draw=search.draw)
     if search.liars:
         _check_byzantine_target(target, first_schedule)
-    budget_us = time_budget_us(search.time_budget) if search.time_budget else None
+    budget_us = parse_time_budget(search.time_budget) if search.time_budget else None
     if budget_us == 0:
         raise UsageError(f"--time-budget {search.time_budget} leaves no time to search; write --time-budget 8min")
     _check_output_paths(search)
@@ -141,9 +147,11 @@ def fuzz(
     deadline = Deadline.after(budget_us)
     started_ns = monotonic_ns()
     last_progress_ns = started_ns
-    commit_id = commit() if search.record or output.json else None  # the checkout may change during a long campaign
+    commit_id = (
+        find_commit() if search.record or output.json else None
+    )  # the checkout may change during a long campaign
     planned_count = None if is_open_ended else len(seeds)
-    is_long_campaign = target in {*MODELS, LEDGERS} and len(seeds) >= _REPEATED_ONE_IN
+    is_long_campaign = target in {*MODELS, LEDGERS_TARGET} and len(seeds) >= _REPEATED_ONE_IN
     checks_hash_seeds = first_schedule.has_code or is_long_campaign
     prints_progress = not (output.quiet or output.json)
 
@@ -154,9 +162,9 @@ def fuzz(
     failure = None
     try:
         with (
-            terminated_like_interrupted(),
+            treat_termination_as_interrupt(),
             redirect_stdout(sys.stderr if output.json else sys.stdout),
-            started() if checks_hash_seeds else nullcontext() as rerun_process,
+            start_hash_seed_worker() if checks_hash_seeds else nullcontext() as rerun_process,
         ):
             for lineage, result in _run_schedules(target, cells, seeds, search, deadline):
                 campaign.add(result)
@@ -164,7 +172,7 @@ def fuzz(
                 if added_coverage and not result.breaches:
                     novel_runs.append((lineage, result.digest))
                     if rerun_process is not None and len(novel_runs) == 1:
-                        begin(rerun_process, _build_schedule(target, cells, search, lineage))
+                        send_first_schedule(rerun_process, _build_schedule(target, cells, search, lineage))
                 digest_lines.append(f"{result.seed} {result.digest}\n")
 
                 if result.breaches:
@@ -198,7 +206,7 @@ def fuzz(
         print(json.dumps(record, indent=1))
     elif not output.quiet:
         _print_summary(campaign, record, planned_count)
-        skipped = 0 if is_model(target) else not_judged(load(target))
+        skipped = 0 if is_model(target) else count_dropped_expectations(load(target))
         if skipped:
             print(f"{skipped} of the file's own expectations were not judged: drawn faults may delay any single step.")
 
@@ -229,7 +237,7 @@ def _print_progress(campaign: Campaign, planned_count: int | None) -> None:
     print(f"  {len(campaign.seeds):,}{total} schedules, {len(campaign.violating)} broke", flush=True)
 
 
-def _write_results(search: Search, campaign: Campaign, record: dict[str, object], digest_lines: list[str]) -> None:
+def _write_results(search: FuzzOptions, campaign: Campaign, record: dict[str, object], digest_lines: list[str]) -> None:
     """Write the files that `--record`, `--digests` and `--coverage` ask for."""
     coverage_lines = (f"{state}\t{event}\t{count}\n" for (state, event), count in sorted(campaign.pairs.items()))
     for path, text in (
@@ -238,7 +246,7 @@ def _write_results(search: Search, campaign: Campaign, record: dict[str, object]
         (search.coverage, "".join(("state\tevent\tschedules\n", *coverage_lines))),
     ):
         if path is not None:
-            write_whole(path, text, "another place")
+            write_atomically(path, text, "another place")
 
 
 def _describe_gaps(campaign: Campaign, planned_count: int | None) -> list[str]:
@@ -258,15 +266,15 @@ def _select_cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates,
     try:
         comparison = None if is_model(target) else load(target).compare
     except UsageError as error:
-        raise UsageError(f"{error}; models: {', '.join(MODELS)}; or {LEDGERS}, or {LAW}") from None
+        raise UsageError(f"{error}; models: {', '.join(MODELS)}; or {LEDGERS_TARGET}, or {LAW_TARGET}") from None
     if comparison is not None:
-        return tuple(cell.choice for cell in cells_where(comparison, where))
+        return tuple(cell.choice for cell in select_cells(comparison, where))
     if where:
         raise UsageError(f"--where {where[0]} chooses cells of a comparison, and '{truncate(target)}' is none")
     return ()
 
 
-def _check_output_paths(search: Search) -> None:
+def _check_output_paths(search: FuzzOptions) -> None:
     """Check the output paths before the campaign starts. Raises UsageError and ComputerError."""
     options = (("--record", search.record), ("--digests", search.digests), ("--coverage", search.coverage))
     files = [(option, path) for option, path in options if path is not None]
@@ -276,8 +284,8 @@ def _check_output_paths(search: Search) -> None:
                 f"{first_option} and {second_option} both write {first_path}; write {second_option} with another file"
             )
     for option, path in files:
-        writable(path, f"another file with {option} FILE")
-    ready(search.found, "another folder with --found DIR")
+        check_writable(path, f"another file with {option} FILE")
+    prepare_runs_folder(search.found, "another folder with --found DIR")
     with suppress(OSError):
         search.found.rmdir()  # it is created again for the first finding
 
@@ -288,7 +296,7 @@ def _is_same_file(first: Path, second: Path) -> bool:
 
 
 def _run_schedules(
-    target: str, cells: tuple[CellCoordinates, ...], seeds: list[int], search: Search, deadline: Deadline
+    target: str, cells: tuple[CellCoordinates, ...], seeds: list[int], search: FuzzOptions, deadline: Deadline
 ) -> Iterator[tuple[Lineage, Played]]:
     """Run the schedules in batches until the deadline passes, and yield their results in the order of the seeds."""
     pool = WorkerPool(search.jobs)
@@ -317,7 +325,7 @@ def _run_schedules(
 
 
 def _choose_batch_size(target: str, *, uses_workers: bool) -> int:
-    if target == LAW:
+    if target == LAW_TARGET:
         return 10
     if target not in MODELS:
         return 2
@@ -325,7 +333,7 @@ def _choose_batch_size(target: str, *, uses_workers: bool) -> int:
 
 
 def _run_batch(
-    target: str, cells: tuple[CellCoordinates, ...], search: Search, batch: list[Lineage]
+    target: str, cells: tuple[CellCoordinates, ...], search: FuzzOptions, batch: list[Lineage]
 ) -> list[tuple[Lineage, Played]]:
     results = []
     for lineage in batch:
@@ -334,11 +342,11 @@ def _run_batch(
     return results
 
 
-def _build_schedule(target: str, cells: tuple[CellCoordinates, ...], search: Search, lineage: Lineage) -> Scenario:
+def _build_schedule(target: str, cells: tuple[CellCoordinates, ...], search: FuzzOptions, lineage: Lineage) -> Scenario:
     return variant_of(target, lineage, cells, liars=search.liars, draw=search.draw)
 
 
-def _run_schedule(target: str, build_schedule: Callable[[], Scenario], seed: int, search: Search) -> Played:
+def _run_schedule(target: str, build_schedule: Callable[[], Scenario], seed: int, search: FuzzOptions) -> Played:
     """Build and run a schedule. A bug in ipchain becomes a finding with its traceback, and the campaign continues."""
     try:
         result = play_for(target, build_schedule(), search.signatures)
@@ -359,7 +367,7 @@ def _check_hash_seeds(
     campaign: Campaign,
     cells: tuple[CellCoordinates, ...],
     novel_runs: list[tuple[Lineage, str]],
-    search: Search,
+    search: FuzzOptions,
     rerun_process: Process,
     at_least: int,
 ) -> None:
@@ -372,14 +380,14 @@ def _check_hash_seeds(
 
     schedules = [_build_schedule(campaign.target, cells, search, lineage) for lineage, _ in sample]
     campaign.tested[SAME_TRACE] = count
-    for index in differing(schedules, rerun_process, [digest for _, digest in sample], begun=1):
+    for index in find_hash_seed_dependent(schedules, rerun_process, [digest for _, digest in sample], begun=1):
         schedule = schedules[index]
         lineage, _ = sample[index]
         seed = lineage[-1]
         campaign.broken[SAME_TRACE] += 1
         campaign.violating.append(seed)
 
-        reason = not_repeatable(seed) if schedule.has_code else "the trace depends on the order of a set"
+        reason = make_nondeterminism_error(seed) if schedule.has_code else "the trace depends on the order of a set"
         print(f"seed {seed}: {SAME_TRACE}: {reason}", flush=True)
         file = search.found / f"{schedule.name}{SUFFIX}"
         _save_schedule(campaign.target, schedule, seed, (SAME_TRACE,), file, search)
@@ -389,19 +397,19 @@ def _check_hash_seeds(
 
 
 def _save_schedule(
-    target: str, schedule: Scenario, seed: int, failed_checks: tuple[str, ...], file: Path, search: Search
+    target: str, schedule: Scenario, seed: int, failed_checks: tuple[str, ...], file: Path, search: FuzzOptions
 ) -> None:
     options = f" --draw {search.draw}" if is_model(target) else ""
     if search.liars:
         options += " --liars"
     header = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {', '.join(failed_checks)}.\n"
-    write_whole(file, header + dump_resolved_yaml(replace(schedule, ask=())), "another folder with --found DIR")
-    for name, raw in files_beside(schedule):
-        write_whole(file.parent / name, raw, "another folder with --found DIR")
+    write_atomically(file, header + dump_resolved_yaml(replace(schedule, ask=())), "another folder with --found DIR")
+    for name, raw in list_companion_files(schedule):
+        write_atomically(file.parent / name, raw, "another folder with --found DIR")
 
 
 def _report_violations(
-    target: str, cells: tuple[CellCoordinates, ...], lineage: Lineage, result: Played, search: Search
+    target: str, cells: tuple[CellCoordinates, ...], lineage: Lineage, result: Played, search: FuzzOptions
 ) -> bool:
     """Print the violations, check that they reproduce, and save the schedule. Return whether a file was written."""
     for breach in result.breaches:
@@ -420,10 +428,10 @@ def _report_violations(
         rerun = play_for(target, schedule, search.signatures)
         if rerun.digest != result.digest:
             if schedule.plugins:
-                raise not_repeatable(result.seed)
+                raise make_nondeterminism_error(result.seed)
             raise AssertionError(f"seed {result.seed} left two different traces: {result.digest}, {rerun.digest}")
-        if target == LAW:
-            schedule = smallest(schedule, partial(_fails_alike, result, search))
+        if target == LAW_TARGET:
+            schedule = shrink_story(schedule, partial(_fails_alike, result, search))
 
     file = search.found / f"{schedule.name}{SUFFIX}"
     _save_schedule(target, schedule, result.seed, result.broken, file, search)
@@ -433,9 +441,9 @@ def _report_violations(
     return True
 
 
-def _fails_alike(original: Played, search: Search, candidate: Scenario) -> bool:
+def _fails_alike(original: Played, search: FuzzOptions, candidate: Scenario) -> bool:
     """Return whether a shortened scenario has the same kinds of violation as the original. A crash does not count."""
-    result = _run_schedule(LAW, lambda: candidate, original.seed, search)
+    result = _run_schedule(LAW_TARGET, lambda: candidate, original.seed, search)
     return [breach.kind for breach in result.breaches] == [breach.kind for breach in original.breaches]
 
 
@@ -443,10 +451,10 @@ def _shrink_findings(
     target: str,
     cells: tuple[CellCoordinates, ...],
     findings: Mapping[tuple[str, tuple[str, ...]], Lineage],
-    search: Search,
+    search: FuzzOptions,
 ) -> None:
     """Shrink the first schedule that showed each kind of finding, and save the result as a regression test."""
-    from ipchain.cli.shrink import REGRESSIONS, describe, save  # noqa: PLC0415 - few campaigns shrink
+    from ipchain.cli.shrink import REGRESSIONS, describe_shrunk_scenario, save_shrunk_scenario  # noqa: PLC0415 - few campaigns shrink
     from ipchain.search.shrinking.shrink import shrink  # noqa: PLC0415 - the same
 
     for (check, _), lineage in findings.items():
@@ -454,7 +462,7 @@ def _shrink_findings(
         schedule = _build_schedule(target, cells, search, lineage)
         shrunk = shrink(schedule, check, left=time_left, where=WorkerPool(search.jobs), signatures=search.signatures)
         if shrunk is not None:
-            print(describe(*save(shrunk, REGRESSIONS, search.signatures)), flush=True)
+            print(describe_shrunk_scenario(*save_shrunk_scenario(shrunk, REGRESSIONS, search.signatures)), flush=True)
 
 
 def _print_summary(campaign: Campaign, record: dict[str, object], planned_count: int | None) -> None:
@@ -477,7 +485,7 @@ def _print_summary(campaign: Campaign, record: dict[str, object], planned_count:
 
     run_count = len(campaign.seeds)
     total = "" if planned_count is None or run_count == planned_count else f" of {planned_count:,}"
-    if campaign.target == LAW:
+    if campaign.target == LAW_TARGET:
         noun = "stories"
         workload = ", ".join(f"{count:,} {name.replace('_', ' ')}" for name, count in campaign.counts.items())
     else:

@@ -7,9 +7,9 @@ from typing import Annotated
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
-from ipchain.cli.running_office import Data, Folder, Running, data_of, office_code
+from ipchain.cli.running_office import Data, Folder, Running, parse_office_code, resolve_data_folder
 from ipchain.errors import ComputerError, UsageError, require_linux
-from ipchain.node.local_network.gateways import LOOPBACK, TOKEN, publish_address, token_in
+from ipchain.node.local_network.gateways import LOOPBACK, TOKEN, load_or_create_token, publish_address
 from ipchain.scenario.files import names_a_folder
 from ipchain.sentences.visible_text import escape_controls
 
@@ -31,7 +31,7 @@ def gateway(
 ) -> Exit:
     """Serve filings, rights, certificates and blocks of an office over HTTP, and a page of its network."""
     require_linux("A gateway")
-    require_extra()
+    require_gateway_extra()
     from ipchain.gateway.link import OfficeLink  # noqa: PLC0415 - it needs the extra
     from ipchain.gateway.server import serve  # noqa: PLC0415
 
@@ -40,12 +40,12 @@ def gateway(
     if rate < 1:
         raise UsageError("--rate is the number of requests in a second; write 1 or more")
 
-    link = OfficeLink(office_code(office), data_of(office, folder, data))
+    link = OfficeLink(parse_office_code(office), resolve_data_folder(office, folder, data))
     office_folder = folder or data or link.data.parent
     if not names_a_folder(office_folder):
         raise UsageError(f"there is no folder {office_folder}; name the folder of {office} with --folder")
     token_file = token_file or office_folder / TOKEN
-    token = token_in(token_file)
+    token = load_or_create_token(token_file)
 
     with _open_listener(listen, port) as listener:
         address = publish_address(office_folder, listener)
@@ -54,7 +54,7 @@ def gateway(
     return Exit.HELD
 
 
-def require_extra() -> None:
+def require_gateway_extra() -> None:
     """Raise ComputerError unless the libraries of a gateway are installed."""
     if not all(map(find_spec, ("starlette", "uvicorn"))):
         raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn")

@@ -12,15 +12,15 @@ from msgspec.structs import asdict
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, truncate
-from ipchain.register_files.reading import Reading, open_points, read_register
+from ipchain.register_files.reading import Reading, read_register, survey_register
 from ipchain.register_files.records import (
     ENCODINGS,
     FIELDS,
-    MOST_BYTES,
+    MAX_REGISTER_BYTES,
     NO_STATE,
     STATES,
     File,
@@ -28,24 +28,24 @@ from ipchain.register_files.records import (
     ParsedRight,
     UnreadableRegister,
 )
-from ipchain.rights.importing import part_of
-from ipchain.rights.law import OfficeLaw, office_law
+from ipchain.rights.importing import build_imported_part
+from ipchain.rights.law import OfficeLaw, build_office_law
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.parts import as_of
-from ipchain.scenario.completing.imported_names import holding_of, right_name
-from ipchain.scenario.data.mapping_file import MAPPING, mapping_lines, with_mapping
+from ipchain.rights.parts import advance_part
+from ipchain.scenario.completing.imported_names import build_holding, name_imported_right
+from ipchain.scenario.data.mapping_file import MAPPING, draft_mapping_file, with_mapping
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
-    invented_profile,
-    known_codes,
+    build_invented_profile,
+    index_office_names,
+    list_offices_with_file,
+    list_real_offices,
     load_profile,
-    names_of,
-    real_codes,
 )
-from ipchain.scenario.files import data_files_in
+from ipchain.scenario.files import list_data_files
 from ipchain.scenario.reading.binding import write_fields
-from ipchain.scenario.yaml.values import calendar_date
-from ipchain.scenario.yaml.writing import format_inline_list, quoted
+from ipchain.scenario.yaml.values import parse_date
+from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean, format_short_list
 
@@ -77,7 +77,7 @@ def preview(
     records: Annotated[str, flag("--records", help="The path of the records in XML or JSON.")] = "",
     mapping: Annotated[str, flag("--mapping", help="A mapping file, or a shipped one such as euipo-trademarks.")] = "",
     write_mapping: Annotated[str, flag("--write-mapping", help="Write the guess into this new file, and stop.")] = "",
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Show which rights a scenario would take from the files of a register, and which not."""
     if not files:
@@ -101,14 +101,14 @@ def preview(
         unclear_owners=unclear or "",
     )
     hints = with_mapping(option_hints, mapping, _read_mapping_file) if mapping else option_hints
-    today = calendar_date(calendar) if calendar else date.today()  # noqa: DTZ011 - the user's own day
+    today = parse_date(calendar) if calendar else date.today()  # noqa: DTZ011 - the user's own day
     if isinstance(today, InvalidValue):
         raise UsageError(f"--calendar: {today.message}; {today.note}")
     code, law = _find_office_law(office)
 
     if write_mapping:
-        guess = open_points(tuple(_read_files(files)), hints, law, today, code)
-        _write_mapping_file(Path(write_mapping), mapping_lines(guess, hints))
+        guess = survey_register(tuple(_read_files(files)), hints, law, today, code)
+        _write_mapping_file(Path(write_mapping), draft_mapping_file(guess, hints))
         if output.json:
             print_json(msgspec.json.encode({"mapping": write_mapping}))
         elif not output.quiet:
@@ -174,12 +174,12 @@ def _require_one_of(noun: str, word: str, choices: Collection[str]) -> str:
 
 def _find_office_law(office: str) -> tuple[str, OfficeLaw]:
     """Return the office's code and law. Without an office, the law of the invented offices applies."""
-    code = names_of().get(office.strip().casefold()) or office.strip().upper()
+    code = index_office_names().get(office.strip().casefold()) or office.strip().upper()
     if not code or code in INVENTED_CODES:
-        profile = invented_profile(INVENTED_CODES[0], "", min(known_codes()))
+        profile = build_invented_profile(INVENTED_CODES[0], "", min(list_offices_with_file()))
     else:
-        profile = load_profile(OfficeId(_require_one_of("office", code, real_codes())))
-    return code, office_law(profile.legal)
+        profile = load_profile(OfficeId(_require_one_of("office", code, list_real_offices())))
+    return code, build_office_law(profile.legal)
 
 
 def _read_mapping_file(name: str) -> bytes:
@@ -189,16 +189,18 @@ def _read_mapping_file(name: str) -> bytes:
 
 def _read_files(names: Sequence[str]) -> Iterator[File]:
     """Yield the path and content of each named file, and of the data files in each named folder."""
-    remaining_bytes = MOST_BYTES
+    remaining_bytes = MAX_REGISTER_BYTES
     for name in dict.fromkeys(names):
-        paths_in_folder = [Path(name, relative_path) for relative_path in data_files_in(Path(name))]
+        paths_in_folder = [Path(name, relative_path) for relative_path in list_data_files(Path(name))]
         for path in paths_in_folder or [Path(name)]:
             if not path.is_file():
                 missing = "table or XML file in" if path.is_dir() else "file"
                 raise UsageError(f"there is no {missing} '{truncate(name)}'")
             remaining_bytes -= path.stat().st_size
             if remaining_bytes < 0:
-                raise UnreadableRegister(f"the register has more than {MOST_BYTES >> 20} MiB", "take a part of it")
+                raise UnreadableRegister(
+                    f"the register has more than {MAX_REGISTER_BYTES >> 20} MiB", "take a part of it"
+                )
             try:
                 yield path.as_posix().encode(errors="replace").decode(), path.read_bytes()
             except OSError as error:
@@ -209,14 +211,14 @@ def _find_state(right: ParsedRight, law: OfficeLaw, today: date) -> str:
     """Return the right's state on this day. An expiry date that has passed can override the status in the file."""
     if right.expires and right.expires > today:
         return right.state
-    holding = holding_of(right, RightId(""), PartyId, law.office, ())
-    part = part_of(holding, law.office, law.kinds[Kind(right.kind)], today)
-    return as_of(part, today).state.value
+    holding = build_holding(right, RightId(""), PartyId, law.office, ())
+    part = build_imported_part(holding, law.office, law.kinds[Kind(right.kind)], today)
+    return advance_part(part, today).state.value
 
 
 def _format_json(reading: Reading, states: Sequence[str], office: str, today: date) -> bytes:
     rights = [
-        {**asdict(right), "state": state, "right": right_name(office, right) if office else None}
+        {**asdict(right), "state": state, "right": name_imported_right(office, right) if office else None}
         for right, state in zip(reading.taken, states, strict=True)
     ]
     lists = {"refused": reading.refused, "repeated": reading.repeated, "taken": rights}
@@ -330,7 +332,7 @@ def _describe_right(right: ParsedRight, state: str, office: str) -> str:
     details += [f"priority {claim.filed}" for claim in right.priorities]
     details += [f"based on {mark.office} {truncate(mark.number)}" for mark in right.basic_marks]
 
-    name = right_name(office, right) if office else right.number
+    name = name_imported_right(office, right) if office else right.number
     return f"{name}  {', '.join(details)}"
 
 
@@ -367,7 +369,7 @@ def _format_scenario_snippet(
     """Yield the YAML lines with which a scenario imports the files in the same way."""
     fields = {
         "files": format_inline_list([_format_scenario_path(Path(name)) for name in files]),
-        "mapping": mapping and quoted(_format_scenario_path(Path(mapping))),
+        "mapping": mapping and quote_if_needed(_format_scenario_path(Path(mapping))),
         **write_fields(MAPPING.fields, hints),
         "unreadable": "skip" if reading.refused else "",
     }

@@ -8,7 +8,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
-from ipchain.cli.scenarios import SCHEMA_FILE, example, with_schema, write_files
+from ipchain.cli.scenarios import SCHEMA_FILE, build_files_with_schema, read_example, write_files
 from ipchain.errors import UsageError
 from ipchain.scenario.files import NEEDS_SUFFIX
 from ipchain.sentences.visible_text import escape_controls
@@ -145,18 +145,18 @@ def init(
     force: Force = False,
 ) -> Exit:
     """Create a folder with a short example scenario."""
-    file, content = _BUILT_IN_TEMPLATES.get(template) or example(template)
+    file, content = _BUILT_IN_TEMPLATES.get(template) or read_example(template)
     if folder.exists() and not folder.is_dir():
         raise UsageError(f"{folder} is a file; name a folder to make")
 
     if file.endswith(NEEDS_SUFFIX):
-        write_files(with_schema(folder / file, content, is_needs=True), force=force)
+        write_files(build_files_with_schema(folder / file, content, is_needs=True), force=force)
         print(escape_controls(f"Created {folder} with {file} and its schema (for your editor)"))
         print(escape_controls(f"Next: ipchain advise {shlex.quote(str(folder / file))} --open"))
         return Exit.HELD
 
     readme = _README.format(file=file, schema=SCHEMA_FILE).encode()
-    write_files({**with_schema(folder / file, content), folder / "README.md": readme}, force=force)
+    write_files({**build_files_with_schema(folder / file, content), folder / "README.md": readme}, force=force)
     print(escape_controls(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
     print(escape_controls(f"Next: ipchain run {shlex.quote(str(folder / file))} --open"))
     return Exit.HELD

@@ -14,16 +14,25 @@ from fractions import Fraction
 from functools import cache
 from typing import Final
 
-from ipchain.interop.office_pairs import Agreed, Pair, all_pairs
-from ipchain.interop.round_trip import Trip
-from ipchain.interop.status import NO_COMMON_CODE, ONE_WORD_ONLY, Basis, Codes, Kappa, Word, codes_of, conflicts
-from ipchain.rights.law import TABLES
+from ipchain.interop.office_pairs import CodeAgreement, OfficePair, measure_all_pairs
+from ipchain.interop.round_trip import RoundTrip
+from ipchain.interop.status import (
+    NO_COMMON_CODE,
+    ONE_WORD_ONLY,
+    Basis,
+    Kappa,
+    StatusCodes,
+    StatusWord,
+    build_status_codes,
+    find_label_conflicts,
+)
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Fact, Kind
-from ipchain.scenario.data.offices import known_codes, load_profile
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.data.standards import load_standards
-from ipchain.sentences.citation import cited
+from ipchain.sentences.citation import cite_fact
 
-Plain = str | int | None | list[str] | dict[str, "Plain"]
+JsonValue = str | int | None | list[str] | dict[str, "JsonValue"]
 
 _MAX_SENDERS_NAMED: Final = 4
 _NO_KAPPA_REASONS: Final = {
@@ -33,36 +42,36 @@ _NO_KAPPA_REASONS: Final = {
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class ListEntry:
     """One entry of a list: its name, a sentence for people, and the values for JSON."""
 
     name: str
     sentence: str
-    values: Mapping[str, Plain]
+    values: Mapping[str, JsonValue]
 
 
-def mappings() -> Iterator[Line]:
+def list_status_mappings() -> Iterator[ListEntry]:
     """Yield each status code that each office uses for trade marks, with its common status word where one is known."""
     table = load_standards().table
-    for office in known_codes():
+    for office in list_offices_with_file():
         legal = load_profile(office).legal
         opposition = legal.opposition.get(Kind.TRADE_MARK)
         if opposition is None:
             continue
-        life_cycle = TABLES[Kind.TRADE_MARK][opposition.mode.value]
-        source_codes = codes_of(table, office, Kind.TRADE_MARK, life_cycle, Basis.SOURCES)
-        model_codes = codes_of(table, office, Kind.TRADE_MARK, life_cycle, Basis.MODEL)
+        life_cycle = LIFE_CYCLE_TABLES[Kind.TRADE_MARK][opposition.mode.value]
+        source_codes = build_status_codes(table, office, Kind.TRADE_MARK, life_cycle, Basis.SOURCES)
+        model_codes = build_status_codes(table, office, Kind.TRADE_MARK, life_cycle, Basis.MODEL)
         for code in model_codes.codes:
             yield _build_mapping_entry(source_codes, model_codes, code)
 
 
-def pairs() -> Iterator[Line]:
+def list_office_pairs() -> Iterator[ListEntry]:
     """Yield the mapping coverage, kappa and round-trip loss of every ordered pair of offices with complete data."""
     for pair in _build_complete_pairs():
         trip = pair.trip
         coverage = _describe_coverage(pair.model, pair.sources)
         agreement = _describe_agreement(pair.model, pair.sources)
-        yield Line(
+        yield ListEntry(
             f"{pair.sender}->{pair.receiver}",
             f"{_describe_loss(trip)}; {coverage}; {agreement}",
             {
@@ -81,7 +90,7 @@ def pairs() -> Iterator[Line]:
         )
 
 
-def remarkable_pairs() -> Iterator[str]:
+def summarise_office_pairs() -> Iterator[str]:
     """Yield sentences on the greatest round-trip loss, the lost fields, the worst agreement and the gaps in sources."""
     office_pairs = _build_complete_pairs()
     total = len(office_pairs)
@@ -110,13 +119,13 @@ def remarkable_pairs() -> Iterator[str]:
 
 
 @cache
-def _build_complete_pairs() -> tuple[Pair, ...]:
+def _build_complete_pairs() -> tuple[OfficePair, ...]:
     standards = load_standards()
     profiles = [load_profile(code).legal for code in standards.table.complete.value]
-    return tuple(all_pairs(profiles, standards.model, standards.table))
+    return tuple(measure_all_pairs(profiles, standards.model, standards.table))
 
 
-def _describe_pairs(office_pairs: Sequence[Pair]) -> str:
+def _describe_pairs(office_pairs: Sequence[OfficePair]) -> str:
     """Describe pairs grouped by receiver: `to IB from EM, AU`, or `to RU from 12 offices`."""
     senders_by_receiver: dict[str, list[str]] = {}
     for pair in office_pairs:
@@ -129,11 +138,11 @@ def _describe_pairs(office_pairs: Sequence[Pair]) -> str:
     return " and ".join(phrases)
 
 
-def conflicting() -> Iterator[Line]:
+def list_status_conflicts() -> Iterator[ListEntry]:
     """Yield the status labels that have the same meaning but are mapped to different common words."""
-    for conflict in conflicts(load_standards().table):
+    for conflict in find_label_conflicts(load_standards().table):
         for row in conflict.rows:
-            yield Line(
+            yield ListEntry(
                 f"{conflict.meaning}/{row.where}",
                 f"'{row.label}' is {row.word.value.value}; {_describe_source(row.word)}",
                 {
@@ -146,7 +155,7 @@ def conflicting() -> Iterator[Line]:
             )
 
 
-def _build_mapping_entry(source_codes: Codes, model_codes: Codes, code: str) -> Line:
+def _build_mapping_entry(source_codes: StatusCodes, model_codes: StatusCodes, code: str) -> ListEntry:
     source_word = source_codes.words.get(code)
     model_word = model_codes.words.get(code)
     if source_word is not None:
@@ -156,7 +165,7 @@ def _build_mapping_entry(source_codes: Codes, model_codes: Codes, code: str) -> 
     else:
         sentence = "unknown, also to the model"
 
-    values: dict[str, Plain] = {
+    values: dict[str, JsonValue] = {
         "office": source_codes.office,
         "code": code,
         "word": source_word.value.value if source_word is not None else None,
@@ -165,10 +174,10 @@ def _build_mapping_entry(source_codes: Codes, model_codes: Codes, code: str) -> 
     fact = source_word or model_word
     if fact is not None:
         values |= _build_source_values(fact)
-    return Line(f"{source_codes.office}/{code}", sentence, values)
+    return ListEntry(f"{source_codes.office}/{code}", sentence, values)
 
 
-def _describe_loss(trip: Trip) -> str:
+def _describe_loss(trip: RoundTrip) -> str:
     """Describe the share of a record that a round trip loses, from the certain loss to the possible one."""
     fields = f" ({', '.join(name.replace('_', ' ') for name in trip.gone)})" if trip.gone else ""
     if trip.loss is None or trip.least is None:
@@ -176,14 +185,14 @@ def _describe_loss(trip: Trip) -> str:
     return f"a record loses {float(100 * trip.least):.1f} to {float(100 * trip.loss):.1f} % there and back{fields}"
 
 
-def _describe_coverage(model: Agreed, sources: Agreed) -> str:
+def _describe_coverage(model: CodeAgreement, sources: CodeAgreement) -> str:
     return (
         f"{model.coverage.mapped} of {model.coverage.used} status codes have a common word by our rule, "
         f"{sources.coverage.mapped} by published sources"
     )
 
 
-def _describe_agreement(model: Agreed, sources: Agreed) -> str:
+def _describe_agreement(model: CodeAgreement, sources: CodeAgreement) -> str:
     """Describe Cohen's kappa on each basis: 1 is full agreement, 0 is what chance would give."""
     phrases = [
         f"{float(kappa):.2f} by {basis}"
@@ -195,7 +204,7 @@ def _describe_agreement(model: Agreed, sources: Agreed) -> str:
     return f"agreement not measured: {_NO_KAPPA_REASONS.get(model.kappa.why, '')}"
 
 
-def _build_agreement_values(agreement: Agreed) -> dict[str, Plain]:
+def _build_agreement_values(agreement: CodeAgreement) -> dict[str, JsonValue]:
     return {
         "coverage": _format_fraction(agreement.coverage.share),
         "mapped": agreement.coverage.mapped,
@@ -204,7 +213,7 @@ def _build_agreement_values(agreement: Agreed) -> dict[str, Plain]:
     }
 
 
-def _build_kappa_values(kappa: Kappa) -> dict[str, Plain]:
+def _build_kappa_values(kappa: Kappa) -> dict[str, JsonValue]:
     return {"kappa": _format_fraction(kappa.value), "kappa_items": kappa.items, "kappa_why_not": kappa.why or None}
 
 
@@ -212,11 +221,11 @@ def _format_fraction(share: Fraction | None) -> str | None:
     return None if share is None else str(share)
 
 
-def _describe_source(fact: Fact[Word]) -> str:
-    return f"{cited(fact)}, {fact.as_of.isoformat()}, {fact.confidence.value}"
+def _describe_source(fact: Fact[StatusWord]) -> str:
+    return f"{cite_fact(fact)}, {fact.as_of.isoformat()}, {fact.confidence.value}"
 
 
-def _build_source_values(fact: Fact[Word]) -> dict[str, Plain]:
+def _build_source_values(fact: Fact[StatusWord]) -> dict[str, JsonValue]:
     return {
         "source": fact.source,
         "as_of": fact.as_of.isoformat(),

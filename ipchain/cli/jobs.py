@@ -4,21 +4,21 @@ from collections.abc import Iterator
 from functools import partial
 
 from ipchain.cli.deadline import Deadline
-from ipchain.cli.play import Done, RunSettings, ShouldStop, play
+from ipchain.cli.play import FinishedRun, RunSettings, ShouldStop, run_and_save
 from ipchain.experiment.plan import Plan, PlannedRun
 from ipchain.experiment.processes import Processes, check_interrupt
 from ipchain.names import Micros
-from ipchain.report.folder_names import folder_name
+from ipchain.report.folder_names import format_folder_name
 
 
-def in_processes(
+def run_in_processes(
     plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, jobs: int
-) -> Iterator[Done]:
+) -> Iterator[FinishedRun]:
     """Run the plan in `jobs` processes. After an interruption, the active runs end early and keep partial results."""
     # The keys are indices into the plan. The values of `waiting` and `running` are the names of the runs' folders.
-    waiting = {index: folder_name(scenario.name, planned.seed) for index, (planned, scenario) in enumerate(plan)}
+    waiting = {index: format_folder_name(scenario.name, planned.seed) for index, (planned, scenario) in enumerate(plan)}
     running: dict[int, str] = {}
-    finished: dict[int, Done] = {}
+    finished: dict[int, FinishedRun] = {}
     next_to_yield = 0
 
     with Processes(partial(_run_in_worker, settings), jobs) as workers:
@@ -57,6 +57,6 @@ def in_processes(
     yield from (finished[index] for index in sorted(finished))  # those that follow a run that never started
 
 
-def _run_in_worker(settings: RunSettings, task: tuple[PlannedRun, Micros | None]) -> Done:
+def _run_in_worker(settings: RunSettings, task: tuple[PlannedRun, Micros | None]) -> FinishedRun:
     planned, remaining_us = task
-    return play(planned, settings, progress=lambda _progress: check_interrupt(), wall_time_us=remaining_us)
+    return run_and_save(planned, settings, progress=lambda _progress: check_interrupt(), wall_time_us=remaining_us)

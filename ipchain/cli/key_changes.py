@@ -17,13 +17,13 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
-from ipchain.cli.passphrases import ASKED, Passphrase
-from ipchain.cli.running_office import connect_when_ready, until_set_or_gone
+from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, Passphrase
+from ipchain.cli.running_office import connect_when_ready, wait_until_set_or_gone
 from ipchain.cli.scenarios import check_absent, write_files
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import digest_of
 from ipchain.errors import ComputerError, UsageError
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, act_of_change, signature_of
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import REASONS
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
@@ -32,12 +32,12 @@ from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefuse
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.node.first_store import remember_store
 from ipchain.node.keys import ConsortiumFile, read_consortium
-from ipchain.node.keys.changes import change_text, read_change
+from ipchain.node.keys.changes import format_change_file, read_change
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.keys.event_keys import new_event_key, note_entered, open_event_key
-from ipchain.node.keys.key_file import MODERATE, Cost, public_half
-from ipchain.node.keys.key_store import later_names, next_key, open_key
-from ipchain.node.local_network.state import status_advice
+from ipchain.node.keys.event_keys import create_event_key, note_entered, open_event_key
+from ipchain.node.keys.key_file import MODERATE_COST, Cost, derive_public_key
+from ipchain.node.keys.key_store import create_next_key, list_later_key_files, open_key
+from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
@@ -49,16 +49,16 @@ TIMEOUT_S: Final = 60
 Reply = TypeVar("Reply")
 
 
-def key_at(data: Path, office: OfficeId, role: KeyRole) -> bytes:
+def fetch_current_key(data: Path, office: OfficeId, role: KeyRole) -> bytes:
     """Fetch an office's newest public key from the ledger of the office that runs in the folder `data`."""
 
-    async def fetch_key(client: ControlClient, _watcher: "Outcome") -> bytes:
+    async def fetch_key(client: ControlClient, _watcher: "KeyChangeWatcher") -> bytes:
         return (await client.key_of(office, role)).key
 
     return _call_office(data, fetch_key)
 
 
-def rotate_at(
+def rotate_on_ledger(
     data: Path,
     network: str,
     office: OfficeId,
@@ -73,20 +73,20 @@ def rotate_at(
     The old key authorises the change, or the recovery key if `recovery` names its folder. A `passphrase` of None
     means test keys.
     """
-    old_key = key_at(data, office, role)
+    old_key = fetch_current_key(data, office, role)
     test_keys = passphrase is None
     if recovery is None:
         authorising_key = open_event_key(folder, network, office, old_key, passphrase, test_keys=test_keys, role=role)
     else:
-        authorising_key = recovery_key(data, network, office, recovery, passphrase, test_keys=test_keys)
+        authorising_key = open_recovery_key(data, network, office, recovery, passphrase, test_keys=test_keys)
         _check_key_folder(folder, network, office, role, passphrase)
 
-    new_key = new_event_key(folder, network, office, passphrase, cost, role)
-    change = RotateKey(office, role, old_key, public_half(new_key))
+    new_key = create_event_key(folder, network, office, passphrase, cost, role)
+    change = RotateKey(office, role, old_key, derive_public_key(new_key))
     signed = _sign_rotation(change, network, new_key, authorising_key, is_recovery=recovery is not None)
     recovers_consensus_key = role is KeyRole.CONSENSUS and recovery is not None
 
-    async def hand_over(client: ControlClient, watcher: Outcome) -> Exit:
+    async def hand_over(client: ControlClient, watcher: KeyChangeWatcher) -> Exit:
         if role is KeyRole.RECOVERY:
             print(escape_controls(f"the new recovery key lies in {folder}; keep it offline"))
         else:
@@ -100,7 +100,7 @@ def rotate_at(
 
         exit_code = await _submit_and_wait(client, watcher, data, network, signed)
         if recovers_consensus_key and watcher.ended.is_set():
-            note_entered(folder, public_half(new_key))
+            note_entered(folder, derive_public_key(new_key))
         return exit_code
 
     return _call_office(data, hand_over)
@@ -110,27 +110,27 @@ def _sign_rotation(
     change: RotateKey, network: str, new_key: Secret, authorising_key: Secret, *, is_recovery: bool
 ) -> SignedChange:
     """Sign the change with the new key, and with the old key or the recovery key."""
-    new_signature = signature_of(change, network, change.office, new_key)
-    authorisation = signature_of(change, network, change.office, authorising_key)
+    new_signature = sign_key_change(change, network, change.office, new_key)
+    authorisation = sign_key_change(change, network, change.office, authorising_key)
     if is_recovery:
         return SignedChange(change, by_new=new_signature, by_recovery=authorisation)
     return SignedChange(change, by_old=authorisation, by_new=new_signature)
 
 
-def recovery_key(
+def open_recovery_key(
     data: Path, network: str, office: OfficeId, folder: Path, passphrase: Secret | None, *, test_keys: bool
 ) -> Secret:
     """Open the private key in `folder` that matches the office's current recovery key on the ledger."""
-    public_key = key_at(data, office, KeyRole.RECOVERY)
+    public_key = fetch_current_key(data, office, KeyRole.RECOVERY)
     return open_event_key(folder, network, office, public_key, passphrase, test_keys=test_keys, role=KeyRole.RECOVERY)
 
 
-def enter_at(data: Path, network: str, signed: SignedChange) -> Exit:
+def submit_key_change(data: Path, network: str, signed: SignedChange) -> Exit:
     """Enter a signed change on the ledger, through the office that runs in the folder `data`."""
     return _call_office(data, lambda client, watcher: _submit_and_wait(client, watcher, data, network, signed))
 
 
-class Outcome:
+class KeyChangeWatcher:
     """Watches the office's notifications for the outcome of the key change with this `reference`.
 
     Once `ended` is set, `height` is the last block of the old key, or `reason` says why the change was refused.
@@ -166,10 +166,10 @@ class Outcome:
 
 
 async def _submit_and_wait(
-    client: ControlClient, watcher: Outcome, data: Path, network: str, signed: SignedChange
+    client: ControlClient, watcher: KeyChangeWatcher, data: Path, network: str, signed: SignedChange
 ) -> Exit:
     """Submit the change, wait for its outcome, and save it as a file. Raises UsageError if it is refused."""
-    act = act_of_change(signed)
+    act = to_key_act(signed)
     watcher.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
     current_key = await client.key_of(act.office, KeyRole(act.role))
     await client.follow()
@@ -183,12 +183,16 @@ async def _submit_and_wait(
         print("the ledger has this change already")
         return Exit.HELD
 
-    await until_set_or_gone(client, watcher.ended, TIMEOUT_S)
+    await wait_until_set_or_gone(client, watcher.ended, TIMEOUT_S)
     if not watcher.ended.is_set():
         path = Path(f"{act.office}-{act.role}-pending.yaml")
-        write_files({path: change_text(network, signed).encode()}, force=True)
+        write_files({path: format_change_file(network, signed).encode()}, force=True)
         print("the office has stored the change, but it is not final: the old key still counts")
-        print(escape_controls(f"See who is up with {status_advice(data)}; then: {_format_enter_command(path, data)}"))
+        print(
+            escape_controls(
+                f"See who is up with {format_status_advice(data)}; then: {_format_enter_command(path, data)}"
+            )
+        )
         return Exit.NOT_TESTED
     if watcher.reason:
         raise UsageError(f"block {watcher.height} refused the change: {_describe_reason(watcher.reason)}")
@@ -199,7 +203,7 @@ async def _submit_and_wait(
     else:
         print(escape_controls(f"{subject} had ended before; the new one counts after block {watcher.height}"))
     path = Path(f"{act.office}-{act.role}-after-{watcher.height}.yaml")
-    write_files({path: change_text(network, signed).encode()}, force=True)
+    write_files({path: format_change_file(network, signed).encode()}, force=True)
     print(escape_controls(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
     return Exit.HELD
 
@@ -209,11 +213,11 @@ def _describe_reason(reason: str) -> str:
     return next((sentence for code, sentence in REASONS.items() if code == reason), reason)
 
 
-def _call_office(data: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Reply]]) -> Reply:
+def _call_office(data: Path, exchange: Callable[[ControlClient, KeyChangeWatcher], Awaitable[Reply]]) -> Reply:
     """Connect to the office that runs in the folder `data`, and return the result of `exchange`."""
 
     async def connect_and_exchange() -> Reply:
-        watcher = Outcome()
+        watcher = KeyChangeWatcher()
         async with connect_when_ready(data, watcher) as client:
             return await exchange(client, watcher)
 
@@ -232,7 +236,7 @@ Keys = Annotated[Path | None, flag("--keys", help="The folder of the office's ke
 Recovery = Annotated[Path | None, flag("--recovery", help="The folder on the medium with recovery.key.json.")]
 Out = Annotated[Path | None, flag("--out", "-o", help="The file for the signed change.")]
 
-Window = Annotated[
+LiveOfficeFolder = Annotated[
     Path | None, flag("--at-window", help="The data folder of a running office, which enters the change.")
 ]
 TestKeys = Annotated[bool, flag("--test-keys", help="Open and make keys without a passphrase.")]
@@ -246,11 +250,11 @@ def rotate(
     consortium: Consortium,
     keys: Keys = None,
     recovery: Recovery = None,
-    at_window: Window = None,
+    at_window: LiveOfficeFolder = None,
     test_keys: TestKeys = False,
     out: Out = None,
     force: Force = False,
-    passphrase: Passphrase = ASKED,
+    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Replace a key. The old key signs the change, or the recovery key if the old one is lost."""
     consortium_file = read_consortium(consortium)
@@ -268,7 +272,7 @@ def rotate(
     if at_window is not None:
         _check_live_change_supported(key_role, consortium_file)
         secret = None if test_keys else passphrase.read()
-        return rotate_at(at_window, network, member, key_role, folder, secret, MODERATE, recovery)
+        return rotate_on_ledger(at_window, network, member, key_role, folder, secret, MODERATE_COST, recovery)
 
     if not force:
         # Check before the new key is created: left behind, that key would block the next attempt.
@@ -281,11 +285,11 @@ def rotate(
         _check_key_folder(folder, network, member, key_role, secret)
 
     if key_role is KeyRole.RECOVERY:
-        # `next_key` relies on a start of the office to replace the old key, but no office starts with a recovery key.
-        new_key = new_event_key(folder, network, member, secret, MODERATE, key_role)
+        # `create_next_key` needs an office start to replace the old key, but none starts with a recovery key.
+        new_key = create_event_key(folder, network, member, secret, MODERATE_COST, key_role)
     else:
-        new_key = next_key(folder, network, member, key_role, secret, MODERATE)
-    change = RotateKey(member, key_role, old_key, public_half(new_key))
+        new_key = create_next_key(folder, network, member, key_role, secret, MODERATE_COST)
+    change = RotateKey(member, key_role, old_key, derive_public_key(new_key))
     signed = _sign_rotation(change, network, new_key, authorising_key, is_recovery=recovery is not None)
     return _write_change(consortium_file, signed, out, force=force)
 
@@ -301,11 +305,11 @@ def revoke(
         int | None,
         flag("--contested-after", help="The last block before the theft.", whole=True),
     ] = None,
-    at_window: Window = None,
+    at_window: LiveOfficeFolder = None,
     test_keys: TestKeys = False,
     out: Out = None,
     force: Force = False,
-    passphrase: Passphrase = ASKED,
+    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Revoke a stolen key. Without the recovery key, two thirds of the other offices must agree."""
     consortium_file = read_consortium(consortium)
@@ -313,7 +317,7 @@ def revoke(
     member, key_role, old_key = _find_member_key(consortium_file, office, role)
     if at_window is not None:
         _check_live_change_supported(key_role, consortium_file)
-        old_key = key_at(at_window, member, key_role)
+        old_key = fetch_current_key(at_window, member, key_role)
     change = RevokeKey(member, key_role, old_key, contested_after)
     if recovery is None:
         unsigned = SignedChange(change)
@@ -321,13 +325,13 @@ def revoke(
 
     secret = None if test_keys else passphrase.read()
     if at_window is not None:
-        signing_key = recovery_key(at_window, network, member, recovery, secret, test_keys=test_keys)
+        signing_key = open_recovery_key(at_window, network, member, recovery, secret, test_keys=test_keys)
     else:
         signing_key = _open_current_key(recovery, consortium_file, member, KeyRole.RECOVERY, secret)
-    signed = SignedChange(change, by_recovery=signature_of(change, network, member, signing_key))
+    signed = SignedChange(change, by_recovery=sign_key_change(change, network, member, signing_key))
 
     if at_window is not None:
-        return enter_at(at_window, network, signed)
+        return submit_key_change(at_window, network, signed)
     return _write_change(consortium_file, signed, out, force=force, test_keys=test_keys)
 
 
@@ -345,7 +349,7 @@ def agree(
         flag("--consortium", help="The consortium file, which names that key while the network is stopped."),
     ] = None,
     test_keys: TestKeys = False,
-    passphrase: Passphrase = ASKED,
+    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Sign the revocation of another office's key, with the event key of this one."""
     network, signed = read_change(change)
@@ -355,10 +359,10 @@ def agree(
     member = OfficeId(office)
     folder = keys or Path(office) / "keys"
     if at_window is not None:
-        public_key = key_at(at_window, member, KeyRole.EVENT)
+        public_key = fetch_current_key(at_window, member, KeyRole.EVENT)
     elif consortium is not None:
         _, _, public_key = _find_member_key(read_consortium(consortium), office, KeyRole.EVENT.value)
-    elif later_names(FolderOnDisk(folder), KeyRole.EVENT):
+    elif list_later_key_files(FolderOnDisk(folder), KeyRole.EVENT):
         raise UsageError(f"{office} has had several event keys; say which counts, with '--at-window' or '--consortium'")
     else:
         public_key = None
@@ -369,9 +373,9 @@ def agree(
     else:
         signing_key = open_event_key(folder, network, member, public_key, secret, test_keys=test_keys)
 
-    signatures = {**signed.by_others, member: signature_of(signed.change, network, member, signing_key)}
+    signatures = {**signed.by_others, member: sign_key_change(signed.change, network, member, signing_key)}
     countersigned = SignedChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, signatures)
-    write_files({change: change_text(network, countersigned).encode()}, force=True)
+    write_files({change: format_change_file(network, countersigned).encode()}, force=True)
     print(escape_controls(f"{office} agrees; {change} is signed by {', '.join(sorted(signatures))}"))
     return Exit.HELD
 
@@ -384,7 +388,7 @@ def enter(
 ) -> Exit:
     """Enter a signed change of a key on the ledger, such as one that other offices agreed to."""
     network, signed = read_change(change)
-    return enter_at(at_window, network, signed)
+    return submit_key_change(at_window, network, signed)
 
 
 def _check_key_folder(folder: Path, network: str, office: OfficeId, role: KeyRole, passphrase: Secret | None) -> None:
@@ -453,7 +457,7 @@ def _write_change(
     """Write the change to a file, and print the commands that put it in force."""
     change = signed.change
     path = out or _name_change_file(change.office, change.role)
-    write_files({path: change_text(file.network, signed).encode()}, force=force)
+    write_files({path: format_change_file(file.network, signed).encode()}, force=force)
     print(escape_controls(f"made {path}, which contains the signed change"))
 
     quoted_path = shlex.quote(str(path))

@@ -16,31 +16,31 @@ from ipchain.cli.running_office import (
     Data,
     Folder,
     Running,
-    answered,
     check_office,
     connect_when_ready,
-    data_of,
+    resolve_data_folder,
+    run_exchange,
 )
 from ipchain.errors import ComputerError, UsageError
 from ipchain.governance.motions import Ballot, Motion, Upgrade
 from ipchain.names import DAY, OfficeId
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import LawMotion, LawStatus
-from ipchain.node.local_network.state import status_advice
-from ipchain.node.presence import data_option
+from ipchain.node.local_network.state import format_status_advice
+from ipchain.node.presence import format_data_option
 from ipchain.rights.clauses import EDITIONS
 from ipchain.scenario.data.law_editions import (
     InvalidLaw,
     UnknownEdition,
-    changes,
-    corrections_in,
-    edition_of,
-    installed_law,
-    profiles_under,
+    compare_laws,
+    format_installed_law,
+    get_edition,
+    load_profiles_under,
+    parse_corrections,
 )
 from ipchain.sentences.visible_text import escape_controls
 
-OPEN_DAYS: Final = 30
+VOTING_PERIOD_DAYS: Final = 30
 _POLL_S: Final = 0.05
 
 
@@ -57,15 +57,15 @@ def law(
     """Show the law of the ledger, or change it by a vote of the members."""
     if propose and vote:
         raise UsageError("--propose includes a yes vote; leave out --vote")
-    data_folder = data_of(office, folder, data)
-    command = f"ipchain node law {office}{data_option(office, data_folder)}"
+    data_folder = resolve_data_folder(office, folder, data)
+    command = f"ipchain node law {office}{format_data_option(office, data_folder)}"
 
     async def exchange() -> Exit:
         async with connect_when_ready(data_folder) as client:
             offices = (await check_office(client, office, data_folder)).registers
             async with asyncio.timeout(TIMEOUT_S):
                 status = await client.law()
-                installed = installed_law(offices)
+                installed = format_installed_law(offices)
                 if propose and status.law != installed:
                     _check_offices_support(installed, status, offices)
                     status = await _propose(client, status, installed, OfficeId(office), command)
@@ -75,10 +75,10 @@ def law(
             return Exit.HELD
 
     try:
-        return answered(office, exchange())
+        return run_exchange(office, exchange())
     except TimeoutError:
         raise ComputerError(
-            f"nothing was final within {TIMEOUT_S} s; see {status_advice(data_folder)}, then repeat"
+            f"nothing was final within {TIMEOUT_S} s; see {format_status_advice(data_folder)}, then repeat"
         ) from None
 
 
@@ -88,16 +88,16 @@ def _check_offices_support(law_text: str, status: LawStatus, offices: Sequence[O
     The first release would ignore the decision, and no peer can make it stop. An office that is down must therefore be
     checked too.
     """
-    profiles_under(law_text, offices)
+    load_profiles_under(law_text, offices)
     for office in offices:
         edition_count = status.editions.get(office)
         if edition_count is None and office not in status.keyless:
             raise ComputerError(
                 f"{office} is down, so its version is unknown; start it, or revoke its consensus key if it has left"
             )
-        if edition_count is not None and edition_of(law_text) not in EDITIONS[:edition_count]:
+        if edition_count is not None and get_edition(law_text) not in EDITIONS[:edition_count]:
             raise ComputerError(
-                f"{office} runs a version of ipchain without law {edition_of(law_text)}; upgrade it first"
+                f"{office} runs a version of ipchain without law {get_edition(law_text)}; upgrade it first"
             )
 
 
@@ -109,7 +109,7 @@ async def _propose(
         raise UsageError(f"{office} is no member, so it cannot propose")
     if status.motion is None or status.motion.status != "open":
         name = status.free_name
-        proposal = Motion(name, Upgrade(f"law {law_text}"), OPEN_DAYS * DAY)
+        proposal = Motion(name, Upgrade(f"law {law_text}"), VOTING_PERIOD_DAYS * DAY)
         status = await _submit(client, proposal, lambda motion: motion.name == name)
 
     assert status.motion is not None
@@ -179,8 +179,8 @@ def _describe_changes(old_law: str, new_law: str, offices: Sequence[OfficeId], *
     An edition adds hundreds of facts, so those are only counted, unless `new_facts` is set. Corrections are all listed.
     """
     try:
-        fact_changes = list(changes(old_law, new_law, offices))
-        corrections = {office: corrections_in(new_law, office) for office in offices}
+        fact_changes = list(compare_laws(old_law, new_law, offices))
+        corrections = {office: parse_corrections(new_law, office) for office in offices}
     except (InvalidLaw, UnknownEdition) as error:
         return [f"  {error}"]
 
@@ -197,10 +197,10 @@ def _describe_changes(old_law: str, new_law: str, offices: Sequence[OfficeId], *
     if added_counts:
         counts = ", ".join(f"{office} {count}" for office, count in added_counts.items())
         lines.append(f"  New facts: {counts} (--new-facts lists them)")
-    if edition_of(old_law) != edition_of(new_law):
+    if get_edition(old_law) != get_edition(new_law):
         lines.append("  The rules change too: see 'Editions of the law' in docs/rights.md")
     return lines
 
 
 def _describe_law(law_text: str) -> str:
-    return f"law {law_text}" if law_text == edition_of(law_text) else f"law {edition_of(law_text)} with corrections"
+    return f"law {law_text}" if law_text == get_edition(law_text) else f"law {get_edition(law_text)} with corrections"

@@ -7,26 +7,33 @@ import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.interop_lists import Line, conflicting, mappings, pairs, remarkable_pairs
+from ipchain.cli.interop_lists import (
+    ListEntry,
+    list_office_pairs,
+    list_status_conflicts,
+    list_status_mappings,
+    summarise_office_pairs,
+)
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output
+from ipchain.cli.options import DEFAULT_OUTPUT, Output
 from ipchain.consensus.catalogue import MODELS
 from ipchain.plugins.plugin import Kind as PluginKind
-from ipchain.plugins.plugin import installed
-from ipchain.scenario.data.offices import known_codes, real_codes
-from ipchain.scenario.describing.lexicon import reasons
-from ipchain.scenario.files import indexed, shipped_cases, shipped_needs, shipped_scenarios
+from ipchain.plugins.plugin import list_entry_points
+from ipchain.scenario.data.offices import list_offices_with_file, list_real_offices
+from ipchain.scenario.describing.lexicon import collect_reason_texts
+from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios, order_by_index
 from ipchain.scenario.loader import examine
 from ipchain.scenario.needs.reading import load_needs
 from ipchain.scenario.reading.binding import OneOf
 from ipchain.scenario.sections.consensus import MODEL_WORDS
-from ipchain.scenario.sections.expectations import ANY_GUARANTEE, BUILT_IN, CHECK
+from ipchain.scenario.sections.expectations import EXPECTATION
 from ipchain.scenario.sections.faults import FAULT
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES, GUARANTEE_DESCRIPTIONS
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.sentences.visible_text import escape_controls
 
-What = Literal[
+ListName = Literal[
     "offices", "models", "faults", "checks", "metrics", "reasons", "examples", "languages", "mappings", "pairs",
     "conflicts", "cases", "needs",
 ]  # fmt: skip
@@ -40,10 +47,10 @@ _UNAVAILABLE_NOTE: Final = "not available yet"
 
 
 def show(
-    what: Annotated[What | None, Parameter(help="What to list; without it, the available lists.")] = None,
+    what: Annotated[ListName | None, Parameter(help="What to list; without it, the available lists.")] = None,
     /,
     *,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """List offices, models, faults, checks, metrics, reasons, examples, cases, languages, or how offices fit together.
 
@@ -53,7 +60,7 @@ def show(
     any two offices understand of each other and lose on the way.
     """
     if what is None:
-        names = get_args(What)
+        names = get_args(ListName)
         if output.json:
             print(msgspec.json.encode(names).decode())
         else:
@@ -63,14 +70,14 @@ def show(
     if what in _DETAILED_LISTS:
         entries = list(_DETAILED_LISTS[what]())
     else:
-        entries = [Line(name, meaning, {}) for name, meaning in _SIMPLE_LISTS[what]()]
+        entries = [ListEntry(name, meaning, {}) for name, meaning in _SIMPLE_LISTS[what]()]
     if output.json:
         objects = [{"name": entry.name, "meaning": entry.sentence, **entry.values} for entry in entries]
         print_json(msgspec.json.encode(objects))
         return Exit.HELD
 
     if what == "pairs":
-        print(*remarkable_pairs(), sep="\n", end="\n\n")
+        print(*summarise_office_pairs(), sep="\n", end="\n\n")
     width = max((len(entry.name) for entry in entries), default=0)
     for entry in entries:
         print(escape_controls(f"{entry.name:<{width}}  {entry.sentence}"))
@@ -78,7 +85,10 @@ def show(
 
 
 def _list_offices() -> Iterable[Row]:
-    return ((code, name if code in known_codes() else f"{name} (law unknown)") for code, name in real_codes().items())
+    return (
+        (code, name if code in list_offices_with_file() else f"{name} (law unknown)")
+        for code, name in list_real_offices().items()
+    )
 
 
 def _list_models() -> Iterable[Row]:
@@ -89,7 +99,7 @@ def _list_models() -> Iterable[Row]:
 
 
 def _list_plugins(kind: PluginKind) -> Iterable[Row]:
-    return ((name, f"installed plugin: {entry_point.value}") for name, entry_point in installed(kind).items())
+    return ((name, f"installed plugin: {entry_point.value}") for name, entry_point in list_entry_points(kind).items())
 
 
 def _list_faults() -> Iterable[Row]:
@@ -98,16 +108,16 @@ def _list_faults() -> Iterable[Row]:
 
 
 def _list_checks() -> Iterable[Row]:
-    for word in CHECK.words:
+    for word in EXPECTATION.words:
         yield word.key, _mark_if_unavailable(word.meaning, unavailable=word.unavailable)
-    for name, meaning in ANY_GUARANTEE.items():
-        kind = "built-in guarantee" if name in BUILT_IN else "guarantee"
+    for name, meaning in GUARANTEE_DESCRIPTIONS.items():
+        kind = "built-in guarantee" if name in BUILT_IN_GUARANTEES else "guarantee"
         yield name, f"{kind}: {meaning}"
     yield from _list_plugins("check")
 
 
 def _list_metrics() -> Iterable[Row]:
-    for name, metric in ANY_METRIC.items():
+    for name, metric in ALL_METRICS.items():
         yield (
             name,
             _mark_if_unavailable(f"{metric.meaning} ({metric.unit}, {metric.stat})", unavailable=metric.unavailable),
@@ -116,30 +126,30 @@ def _list_metrics() -> Iterable[Row]:
 
 
 def _list_reasons() -> Iterable[Row]:
-    return ((code, " Or: ".join(meanings)) for code, meanings in reasons().items())
+    return ((code, " Or: ".join(meanings)) for code, meanings in collect_reason_texts().items())
 
 
 def _list_examples() -> Iterable[Row]:
-    for name in indexed(name for name, _ in shipped_scenarios(with_large=True)):
+    for name in order_by_index(name for name, _ in list_shipped_scenarios(with_large=True)):
         scenario, _ = examine(name.rpartition("/")[2], allow_large=True)
         yield name, scenario.title if scenario is not None else "does not load; see 'ipchain check'"
 
 
 def _list_needs() -> Iterable[Row]:
-    return ((name, load_needs(name).title) for name, _ in shipped_needs())
+    return ((name, load_needs(name).title) for name, _ in list_shipped_needs())
 
 
-def _list_cases() -> Iterable[Line]:
+def _list_cases() -> Iterable[ListEntry]:
     """Yield the worked cases. Each asks about the law of its first office, and its description ends with the source."""
-    for name, _ in shipped_cases():
+    for name, _ in list_shipped_cases():
         scenario, _ = examine(name)
         if scenario is None:
-            yield Line(name, "does not load; see 'ipchain check'", {})
+            yield ListEntry(name, "does not load; see 'ipchain check'", {})
             continue
         answer, _, source = " ".join(scenario.description.split()).partition("Source: ")
         office = scenario.offices[0].code
         values = {"question": scenario.title, "office": office, "answer": answer.strip(), "source": source}
-        yield Line(name, f"{office}  {scenario.title}  [{source}]", values)
+        yield ListEntry(name, f"{office}  {scenario.title}  [{source}]", values)
 
 
 def _list_languages() -> Iterable[Row]:
@@ -153,7 +163,7 @@ def _mark_if_unavailable(text: str, *, unavailable: bool) -> str:
     return f"{text} ({_UNAVAILABLE_NOTE})" if unavailable else text
 
 
-_SIMPLE_LISTS: Final[Mapping[What, Callable[[], Iterable[Row]]]] = {
+_SIMPLE_LISTS: Final[Mapping[ListName, Callable[[], Iterable[Row]]]] = {
     "offices": _list_offices,
     "models": _list_models,
     "faults": _list_faults,
@@ -165,10 +175,10 @@ _SIMPLE_LISTS: Final[Mapping[What, Callable[[], Iterable[Row]]]] = {
     "languages": _list_languages,
 }
 
-_DETAILED_LISTS: Final[Mapping[What, Callable[[], Iterable[Line]]]] = {
-    "mappings": mappings,
-    "pairs": pairs,
-    "conflicts": conflicting,
+_DETAILED_LISTS: Final[Mapping[ListName, Callable[[], Iterable[ListEntry]]]] = {
+    "mappings": list_status_mappings,
+    "pairs": list_office_pairs,
+    "conflicts": list_status_conflicts,
     "cases": _list_cases,
 }
 """Lists whose JSON form has further values."""

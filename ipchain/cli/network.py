@@ -13,34 +13,46 @@ import msgspec
 from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.gateway import require_extra
+from ipchain.cli.gateway import require_gateway_extra
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import NETWORK_NAME
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import AUTHORITY, CERTIFICATE
 from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
-from ipchain.node.broker.expiry import Expiry, expiry_of
+from ipchain.node.broker.expiry import Expiry, read_expiry
 from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.probe import NOT_LISTENING, SLOW_US
 from ipchain.node.broker.program import Make
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
-from ipchain.node.local_network.brokers import bring_up, prepare, round_us, runs, take_down, take_down_unlisted
+from ipchain.node.local_network.brokers import (
+    bring_up,
+    is_process_running,
+    measure_round_trip_us,
+    prepare,
+    take_down,
+    take_down_unlisted,
+)
 from ipchain.node.local_network.brokers import revoke as revoke_certificate
-from ipchain.node.local_network.folder import CONSORTIUM, Site, has_test_keys, set_up, with_test_keys
-from ipchain.node.local_network.gateways import TOKEN, address_of, gateway_of, start_gateways
-from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, statuses_of
-from ipchain.node.local_network.offices import command_of, data_of, start_offices, started_elsewhere
-from ipchain.node.local_network.renewal import reload_broker, renew_certificates, served_expiry
-from ipchain.node.local_network.state import NetworkState, Region, folder_option, locked, require_state
+from ipchain.node.local_network.folder import CONSORTIUM, Site, build_test_consortium, has_test_keys, set_up_network
+from ipchain.node.local_network.gateways import TOKEN, format_gateway_name, read_gateway_address, start_gateways
+from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, collect_statuses
+from ipchain.node.local_network.offices import (
+    build_node_arguments,
+    list_started_elsewhere,
+    locate_office_data,
+    start_offices,
+)
+from ipchain.node.local_network.renewal import fetch_served_expiry, reload_broker, renew_certificates
+from ipchain.node.local_network.state import NetworkState, Region, format_folder_option, locked, require_state
 from ipchain.node.presence import is_present
 from ipchain.scenario.loader import load
-from ipchain.scenario.parts import refuse_for_real_offices
+from ipchain.scenario.unsupported import refuse_for_real_offices
 from ipchain.sentences.visible_text import escape_controls
 
-HERE: Final = Path("network")
+DEFAULT_FOLDER: Final = Path("network")
 
 _RELOAD_MESSAGES: Final = {
     True: "uses its new certificate",
@@ -65,7 +77,7 @@ def up(
     ] = None,
     /,
     *,
-    folder: Folder = HERE,
+    folder: Folder = DEFAULT_FOLDER,
     name: Annotated[str | None, flag("--name", help="The network's name; the scenario's when left out.")] = None,
     consortium: Annotated[
         Path | None, flag("--consortium", help="Instead of a scenario: the file made of the offices' own keys.")
@@ -97,7 +109,7 @@ def up(
     if port is not None and not 0 < port < 1 << 16:
         raise UsageError(f"there is no port {port}; name one from 1 to 65535, or leave --port out")
     if gateways:
-        require_extra()
+        require_gateway_extra()
     offices = offices or gateways
     if offices and no_start:
         option = "--gateways" if gateways else "--offices"
@@ -106,14 +118,16 @@ def up(
     region_offices = tuple(tuple(office.strip() for office in group.split(",")) for group in region or ())
     with _explain_write_errors(folder), locked(folder):
         site = Site(address, listen, port, make, region_offices)
-        state = set_up(folder, _consortium(folder, scenario, name, consortium), site)
+        state = set_up_network(folder, _load_consortium(folder, scenario, name, consortium), site)
         if no_start:
             for arguments in prepare(folder, state):
                 print(escape_controls(f"{state.network} is ready. Its broker is started by: {shlex.join(arguments)}"))
             _print_office_commands(folder, state)
             return Exit.HELD
         state = bring_up(folder, state)
-        round_trips_us = {broker_region: round_us(folder, state, broker_region) for broker_region in state.regions}
+        round_trips_us = {
+            broker_region: measure_round_trip_us(folder, state, broker_region) for broker_region in state.regions
+        }
         if offices:
             state = start_offices(folder, state)
         if gateways:
@@ -131,23 +145,27 @@ def up(
     for office, gateway_address in _find_gateways(folder, state).items():
         token_file = folder / "offices" / office / TOKEN
         print(escape_controls(f"Gateway of {office}: {gateway_address or 'ended'}, token in {token_file}"))
-    print(escape_controls(f"Check it:  ipchain network status{folder_option(folder)}"))
-    print(escape_controls(f"Stop it:   ipchain network down{folder_option(folder)}"))
+    print(escape_controls(f"Check it:  ipchain network status{format_folder_option(folder)}"))
+    print(escape_controls(f"Stop it:   ipchain network down{format_folder_option(folder)}"))
     return Exit.HELD
 
 
 @network.command
-def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
+def status(*, folder: Folder = DEFAULT_FOLDER, output: Output = DEFAULT_OUTPUT) -> Exit:
     """Check brokers, certificates and offices. Exit code 1 if one of them has a problem."""
     state = require_state(folder)
     probes = {region: _probe_broker(folder, state, region) for region in state.regions}
     reachable_brokers = [region.name for region, (round_trip_us, _) in probes.items() if round_trip_us is not None]
     all_brokers_answer = len(reachable_brokers) == len(probes)
-    statuses, problems = check_health(lambda: statuses_of(folder, state), TIMEOUT_S if all_brokers_answer else 0)
+    statuses, problems = check_health(lambda: collect_statuses(folder, state), TIMEOUT_S if all_brokers_answer else 0)
 
     # A broker or office that answers although our process for it has exited was started another way. Leave it out.
     responding = {*problems, *reachable_brokers}
-    running = {name: runs(state, name) for name in state.processes if runs(state, name) or name not in responding}
+    running = {
+        name: is_process_running(state, name)
+        for name in state.processes
+        if is_process_running(state, name) or name not in responding
+    }
     for office, office_status in statuses.items():
         if office_status is None:
             problems[office] = _describe_silent_office(folder, office)
@@ -182,9 +200,9 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
             for name in (region.name, *region.offices):
                 office = OfficeId(name)
                 health = _describe_health(statuses.get(office), problems.get(office))
-                print(escape_controls(f"  {name:<8} {_process(state, running, name)}{health}"))
+                print(escape_controls(f"  {name:<8} {_describe_process(state, running, name)}{health}"))
         for office, address in gateways.items():
-            restart_hint = f"has ended; 'ipchain network up --gateways{folder_option(folder)}' starts it"
+            restart_hint = f"has ended; 'ipchain network up --gateways{format_folder_option(folder)}' starts it"
             print(escape_controls(f"  gateway of {office}: {address or restart_hint}"))
         for warning in warnings:
             print(escape_controls(f"warning: {warning}"))
@@ -192,7 +210,7 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
 
 
 @network.command
-def renew(*, folder: Folder = HERE) -> Exit:
+def renew(*, folder: Folder = DEFAULT_FOLDER) -> Exit:
     """Renew the TLS certificates of the broker and of all offices. Nothing has to stop."""
     state = require_state(folder)
     with _explain_write_errors(folder), locked(folder):
@@ -209,7 +227,7 @@ def renew(*, folder: Folder = HERE) -> Exit:
 
 
 @network.command
-def down(*, folder: Folder = HERE) -> Exit:
+def down(*, folder: Folder = DEFAULT_FOLDER) -> Exit:
     """Stop every process that was started from this folder. Keys, certificates and data stay."""
     try:
         state = require_state(folder)
@@ -220,7 +238,7 @@ def down(*, folder: Folder = HERE) -> Exit:
 
     with _explain_write_errors(folder), locked(folder):
         stopped = take_down(folder, require_state(folder))
-        still_running = started_elsewhere(folder, require_state(folder))
+        still_running = list_started_elsewhere(folder, require_state(folder))
     print(escape_controls(f"{state.network} is down; ended: {', '.join(stopped) or 'nothing, as nothing ran'}"))
     if still_running:
         print(escape_controls(f"Not started from here, and still running: {', '.join(still_running)}"))
@@ -234,7 +252,7 @@ def revoke(
     office: Annotated[str, Parameter(help="The office whose certificate was stolen or lost.")],
     /,
     *,
-    folder: Folder = HERE,
+    folder: Folder = DEFAULT_FOLDER,
 ) -> Exit:
     """Revoke an office's TLS certificate and issue a new one."""
     require_state(folder)
@@ -244,14 +262,14 @@ def revoke(
     print(escape_controls(f"the old certificate of {office} is revoked"))
     credentials_folder = credentials_of(folder, OfficeId(office)).folder
     print(escape_controls(f"the new one is in {credentials_folder}; send it over a secure channel"))
-    if any(runs(state, region.name) for region in state.regions):
+    if any(is_process_running(state, region.name) for region in state.regions):
         print("The broker was restarted; the other offices reconnect by themselves.")
     else:
         print("Restart the broker: until then it accepts the old certificate.")
     return Exit.HELD
 
 
-def _consortium(folder: Path, scenario: str | None, name: str | None, file: Path | None) -> ConsortiumFile | None:
+def _load_consortium(folder: Path, scenario: str | None, name: str | None, file: Path | None) -> ConsortiumFile | None:
     """Read the consortium file, or build one with test keys from the scenario. None means: use the folder's own."""
     if file is not None:
         if scenario is not None or name is not None:
@@ -267,7 +285,7 @@ def _consortium(folder: Path, scenario: str | None, name: str | None, file: Path
         raise UsageError(
             f'no network can be called "{network_name}"; give it a --name of small letters, digits and hyphens'
         )
-    return with_test_keys(folder, network_name, loaded_scenario)
+    return build_test_consortium(folder, network_name, loaded_scenario)
 
 
 @contextmanager
@@ -285,7 +303,7 @@ def _explain_write_errors(folder: Path) -> Iterator[None]:
 
 def _print_office_commands(folder: Path, state: NetworkState) -> None:
     """Print how to start the offices that are not running."""
-    stopped_offices = [office for office in state.offices if not runs(state, office)]
+    stopped_offices = [office for office in state.offices if not is_process_running(state, office)]
     if not stopped_offices:
         return
     if has_test_keys(folder, state):
@@ -295,7 +313,7 @@ def _print_office_commands(folder: Path, state: NetworkState) -> None:
         print(escape_controls(f"Every office needs {required_files}."))
         print("Put both beside the office's keys, and start it in that folder:")
     for office in stopped_offices:
-        print(escape_controls(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
+        print(escape_controls(f"  ipchain {shlex.join(build_node_arguments(folder, state, office))}"))
 
 
 def _format_up_command(folder: Path, state: NetworkState) -> str:
@@ -306,19 +324,22 @@ def _format_up_command(folder: Path, state: NetworkState) -> str:
         option = " --offices"
     else:
         option = ""
-    return f"ipchain network up{option}{folder_option(folder)}"
+    return f"ipchain network up{option}{format_folder_option(folder)}"
 
 
 def _find_gateways(folder: Path, state: NetworkState) -> dict[OfficeId, str | None]:
     """Return the address of each gateway that was started from this folder; None for one that has exited."""
-    offices = (office for office in state.offices if gateway_of(office) in state.processes)
-    return {office: address_of(folder, office) if runs(state, gateway_of(office)) else None for office in offices}
+    offices = (office for office in state.offices if format_gateway_name(office) in state.processes)
+    return {
+        office: read_gateway_address(folder, office) if is_process_running(state, format_gateway_name(office)) else None
+        for office in offices
+    }
 
 
 def _probe_broker(folder: Path, state: NetworkState, region: Region) -> tuple[int | None, str]:
     """Return the broker's round-trip time in microseconds, or None and the reason why it does not answer."""
     try:
-        return round_us(folder, state, region), ""
+        return measure_round_trip_us(folder, state, region), ""
     except ConnectFailed as error:
         if error.reason == NOT_LISTENING:
             return None, f"it is down; '{_format_up_command(folder, state)}' starts it, or its service"
@@ -326,28 +347,28 @@ def _probe_broker(folder: Path, state: NetworkState, region: Region) -> tuple[in
 
 
 def _describe_silent_office(folder: Path, office: OfficeId) -> str:
-    if is_present(data_of(folder, office)):
+    if is_present(locate_office_data(folder, office)):
         return "does not answer: it is starting, or it hangs"
     return "does not report: it has stopped, or cannot reach the broker"
 
 
 def _find_certificate_warnings(folder: Path, state: NetworkState, statuses: Statuses) -> Iterator[str]:
     """Yield a warning for each certificate that expires soon, whether it is on disk or still in use."""
-    network_expiry = expiry_of(credentials_of(folder, OPERATOR).folder)
-    remedy = f"run 'ipchain network renew{folder_option(folder)}'"
+    network_expiry = read_expiry(credentials_of(folder, OPERATOR).folder)
+    remedy = f"run 'ipchain network renew{format_folder_option(folder)}'"
     if network_expiry.is_near:
         yield f"the network's TLS certificate {network_expiry}; {remedy}"
         return
 
     for region in state.regions:
-        broker_expiry = served_expiry(folder, state, region)
+        broker_expiry = fetch_served_expiry(folder, state, region)
         if broker_expiry and broker_expiry.is_near:
             yield f"the certificate that {region.name} uses {broker_expiry}; {remedy}, or restart it if you did"
 
     for office in state.offices:
         credentials_folder = credentials_of(folder, office).folder
         if (credentials_folder / CERTIFICATE).exists():
-            issued_expiry = expiry_of(credentials_folder)
+            issued_expiry = read_expiry(credentials_folder)
             if issued_expiry.is_near:
                 yield f"the certificate of {office} {issued_expiry}; {remedy}"
                 continue
@@ -370,7 +391,7 @@ def _build_office_report(
     return {**msgspec.structs.asdict(status), "ailment": problems[office]}
 
 
-def _process(state: NetworkState, running: Mapping[str, bool], name: str) -> str:
+def _describe_process(state: NetworkState, running: Mapping[str, bool], name: str) -> str:
     if name not in running:
         return "not started from here"
     return f"process {state.processes[name].pid}{'' if running[name] else ', which has ended'}"

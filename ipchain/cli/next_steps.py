@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import labelled
+from ipchain.report.document.terminal import build_labelled_line
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.sentence import Section
 
@@ -28,7 +28,7 @@ def offer_next_steps(scenario: Scenario, name_or_path: str) -> Iterator[Paragrap
     }
     width = max(map(len, offers))
     for label, arguments in offers.items():
-        yield labelled(f"  {label:<{width}} ", "strong", shlex.join((_find_program(), "run", *arguments)))
+        yield build_labelled_line(f"  {label:<{width}} ", "strong", shlex.join((_find_program(), "run", *arguments)))
 
 
 def _find_program() -> str:

@@ -6,22 +6,22 @@ from pathlib import Path
 from typing import Annotated
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.export import To, write
-from ipchain.cli.options import PLAIN, Force, Output, flag
+from ipchain.cli.export import ExportFormatOption, write_export
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, Output, flag
 from ipchain.cli.running_office import (
     TIMEOUT_S,
     Data,
     Folder,
     Running,
-    answered,
     check_office,
     connect_when_ready,
-    data_of,
+    resolve_data_folder,
+    run_exchange,
 )
 from ipchain.errors import ComputerError
-from ipchain.node.local_network.state import status_advice
-from ipchain.report.export import st96_files, table_files
-from ipchain.report.register_tables import REGISTER_TABLES
+from ipchain.node.local_network.state import format_status_advice
+from ipchain.report.export import build_st96_export, build_table_export
+from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
 from ipchain.rights.extracts import Extract
 
 
@@ -30,14 +30,14 @@ def export(
     /,
     *,
     out: Annotated[Path, flag("--out", help="The folder to write into.")],
-    to: To = "csv",
+    to: ExportFormatOption = "csv",
     force: Force = False,
     folder: Folder = None,
     data: Data = None,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Write a running office's register as WIPO ST.96, or as tables of rights, licences and other interests."""
-    data_folder = data_of(office, folder, data)
+    data_folder = resolve_data_folder(office, folder, data)
     today = datetime.now(UTC).date()
 
     async def export_register() -> Exit:
@@ -51,13 +51,15 @@ def export(
                 extracts += page.extracts
 
         if to == "st96":
-            files = st96_files(extracts, page.on, {})
+            files = build_st96_export(extracts, page.on, {})
         else:
-            files = table_files((build_table(extracts, {}) for build_table in REGISTER_TABLES), to)
-        write(files, out, output, force=force)
+            files = build_table_export((build_table(extracts, {}) for build_table in REGISTER_TABLE_BUILDERS), to)
+        write_export(files, out, output, force=force)
         return Exit.HELD
 
     try:
-        return answered(office, export_register())
+        return run_exchange(office, export_register())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(data_folder)}") from None
+        raise ComputerError(
+            f"{office} has not answered for {TIMEOUT_S} s; see {format_status_advice(data_folder)}"
+        ) from None

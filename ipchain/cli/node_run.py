@@ -18,32 +18,32 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
-from ipchain.cli.passphrases import ASKED, Passphrase
+from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, Passphrase
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
-from ipchain.node.broker.address import Credentials, broker_address, is_loopback
+from ipchain.node.broker.address import Credentials, is_loopback, parse_broker_address
 from ipchain.node.config import NodeConfig
 from ipchain.node.failpoints import Failpoint
-from ipchain.node.first_store import give_store, remember_store
+from ipchain.node.first_store import create_first_store, remember_store
 from ipchain.node.keys import open_cipher, open_signer, read_consortium
-from ipchain.node.keys.event_keys import event_keys
+from ipchain.node.keys.event_keys import load_event_keys
 from ipchain.node.log import Log, LogStream
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.node import Node
-from ipchain.node.presence import present
+from ipchain.node.presence import mark_present
 from ipchain.node.start import configure_process, run_node
 from ipchain.node.storage.disk import check_access
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
 
-EXITS: Final = (
+EXIT_CODES_HELP: Final = (
     "Exit codes: 0 stopped as requested, 2 wrong usage, 4 a problem with permissions, keys, broker or store, "
     "70 a bug in ipchain, 74 the disk failed."
 )
 
 
-FAILPOINT: Final = "IPCHAIN_FAILPOINT"
+FAILPOINT_VARIABLE: Final = "IPCHAIN_FAILPOINT"
 """The environment variable that names a point at which to crash. Only an office with test keys obeys it."""
 
 _STDERR_FILENO: Final = 2
@@ -77,7 +77,7 @@ def run(
         Path | None, flag("--record", help="Record the office's inputs in this folder, for 'ipchain replay'.")
     ] = None,
     test_keys: Annotated[bool, flag("--test-keys", help="Accept unencrypted keys; needs a local broker.")] = False,
-    passphrase: Passphrase = ASKED,
+    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Run one office until SIGTERM or Ctrl-C."""
     # A core dump would contain keys.
@@ -85,7 +85,7 @@ def run(
 
     consortium_file = read_consortium(consortium)
     office_id = OfficeId(office)
-    address = broker_address(broker)
+    address = parse_broker_address(broker)
     office_folder = folder or Path("network") / "offices" / office_id
     data = data or office_folder / "data"
     keys = keys or office_folder / "keys"
@@ -98,14 +98,14 @@ def run(
     log = Log(office_id, sys.stderr.write)
     # Log this before the keys are opened: that takes a second for each, and much longer on a busy computer.
     log.note("starting", folder=str(data))
-    with present(data):
+    with mark_present(data):
         signer = open_signer(keys, consortium_file, office_id, secret, test_keys=test_keys)
         cipher = open_cipher(keys, consortium_file, office_id, secret, test_keys=test_keys)
         if not cipher.reads:
             log.note("no-reading-key")
 
         tls_credentials = Credentials(credentials or office_folder / "credentials") if address.secured else None
-        failpoint_name = os.environ.get(FAILPOINT) if test_keys else None
+        failpoint_name = os.environ.get(FAILPOINT_VARIABLE) if test_keys else None
         config = NodeConfig(
             consortium=consortium_file.wire(),
             scenario=consortium_file.scenario,
@@ -118,14 +118,14 @@ def run(
             status_port=status_port,
             recordings=record,
             store_height=consortium_file.store_height(office_id),
-            keys=event_keys(keys, consortium_file, office_id, signer, secret, test_keys=test_keys),
+            keys=load_event_keys(keys, consortium_file, office_id, signer, secret, test_keys=test_keys),
             failpoint=Failpoint(failpoint_name) if failpoint_name else None,
             notes_day=not test_keys,
         )
 
         identity = StoreIdentity(consortium_file.network, office_id, consortium_file.store_key(office_id))
         if new:
-            give_store(keys, config.folder, identity)
+            create_first_store(keys, config.folder, identity)
         else:
             remember_store(keys, config.folder, identity)
 
@@ -137,7 +137,7 @@ def run(
         stop_on_signal(node)
 
     try:
-        with present(data), configure_process():
+        with mark_present(data), configure_process():
             asyncio.run(run_node(config, identity, log, on_ready))
     except StorageStopped as error:
         print(escape_controls(f"ipchain: the store of {office_id} failed: {error}"), file=sys.stderr)

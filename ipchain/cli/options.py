@@ -93,7 +93,7 @@ class Output:
     no_color: NoColor = False
 
 
-PLAIN: Final = Output()
+DEFAULT_OUTPUT: Final = Output()
 
 RunsFolder = Annotated[Path, flag("--runs", help="The folder for the results.")]
 Force = Annotated[bool, flag("--force", help="Replace files that are there.")]

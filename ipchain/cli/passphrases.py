@@ -47,4 +47,4 @@ class Passphrase:
         return passphrase.from_terminal(new=new)
 
 
-ASKED: Final = Passphrase()
+PROMPT_FOR_PASSPHRASE: Final = Passphrase()

@@ -10,21 +10,21 @@ from typing import Literal
 
 from msgspec import Struct
 
-from ipchain.answers.causes import causes_of
+from ipchain.answers.causes import find_all_causes
 from ipchain.cli.deadline import Deadline
 from ipchain.cli.exit_codes import Exit
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun
 from ipchain.experiment.runner import Observer, Progress, Signatures, run
-from ipchain.experiment.transports import Speed, Transport, budget_us
+from ipchain.experiment.transports import Speed, Transport, compute_budget_us
 from ipchain.names import Micros
 from ipchain.report.document.blocks import Block
 from ipchain.report.progress import RunDisplay
-from ipchain.report.provenance import Stopwatch, reproduce_run
-from ipchain.report.run_files import file_run
+from ipchain.report.provenance import Stopwatch, format_command_for_summary
+from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import Summary
-from ipchain.report.terminal import ShownRun
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.report.terminal import PrintableRun
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
@@ -46,15 +46,15 @@ class RunSettings(Struct, frozen=True):
     searches_causes: bool = False
 
 
-class Done(Struct, frozen=True):
+class FinishedRun(Struct, frozen=True):
     """A finished, saved run: its plan, its data for the terminal (`shown`), and its exit code."""
 
     planned: PlannedRun
-    shown: ShownRun
+    shown: PrintableRun
     code: Exit
 
 
-class ComparisonDone(Struct, frozen=True):
+class FinishedComparison(Struct, frozen=True):
     """A finished, saved comparison, with its summary in each format.
 
     `last` is the closing line that reports a broken register, if there is one. `alerts` are the messages of
@@ -79,21 +79,21 @@ class Batch(Struct, frozen=True):
     compare: Callable[[Path], Iterable[str]] | None = None
 
 
-ShouldStop = Callable[[Done], bool]
+ShouldStop = Callable[[FinishedRun], bool]
 """Returns True if no more runs should start after this one."""
 
 ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[RunDisplay]]
 
 
-def one_by_one(
+def run_sequentially(
     plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, progress_display: ProgressDisplay
-) -> Iterator[Done]:
+) -> Iterator[FinishedRun]:
     """Execute the runs one after another, showing progress, until `should_stop` says so or the deadline passes."""
     for planned, scenario in plan:
         if deadline.is_over:
             return
         with progress_display(planned) as display:
-            finished_run = play(
+            finished_run = run_and_save(
                 planned,
                 settings,
                 scenario=scenario,
@@ -107,7 +107,7 @@ def one_by_one(
             return
 
 
-def play(
+def run_and_save(
     planned: PlannedRun,
     settings: RunSettings,
     *,
@@ -116,7 +116,7 @@ def play(
     writes: Callable[[Progress], None] | None = None,
     observer: Observer | None = None,
     wall_time_us: Micros | None = None,
-) -> Done:
+) -> FinishedRun:
     """Run one scenario, evaluate it and save its folder. The scenario is loaded unless it is passed in.
 
     `wall_time_us` is the time left for the run; the scenario's own budget applies as well. `writes` is called when the
@@ -132,7 +132,7 @@ def play(
         signatures=settings.signatures,
         strict=settings.strict,
         progress=progress,
-        wall_time_us=_pick_tighter_limit(wall_time_us, budget_us(scenario, settings.transport, settings.speed)),
+        wall_time_us=_pick_tighter_limit(wall_time_us, compute_budget_us(scenario, settings.transport, settings.speed)),
         transport=settings.transport,
         speed=settings.speed,
         observer=observer,
@@ -143,13 +143,13 @@ def play(
 
     is_interrupted = False
     try:
-        causes = causes_of(RunFacts(result), searches=settings.searches_causes)
+        causes = find_all_causes(RunFacts(result), searches=settings.searches_causes)
     except KeyboardInterrupt:  # the run itself is complete, and is still saved
-        causes = ((),) * len(questions_of(scenario))
+        causes = ((),) * len(list_questions(scenario))
         is_interrupted = True
 
     keep_trace = settings.keep_trace or ("failures" if is_ci() else "all")
-    saved = file_run(
+    saved = write_run_folder(
         result,
         settings.runs,
         invocation,
@@ -158,20 +158,20 @@ def play(
         causes=causes,
     )
 
-    rerun_command = reproduce_run(saved.summary, planned.scenario)
+    rerun_command = format_command_for_summary(saved.summary, planned.scenario)
     if planned.allow_large:
         rerun_command += " --allow-large"
     if settings.searches_causes:
         rerun_command += " --why"
     elapsed_us = stopwatch.invocation().took_us
-    display_data = ShownRun(
+    display_data = PrintableRun(
         saved.summary, saved.folder, saved.outcome, rerun_command, elapsed_us, saved.language, saved.diagram
     )
-    exit_code = Exit.INTERRUPTED if is_interrupted else code_of(saved.summary)
-    return Done(planned, display_data, exit_code)
+    exit_code = Exit.INTERRUPTED if is_interrupted else find_run_exit_code(saved.summary)
+    return FinishedRun(planned, display_data, exit_code)
 
 
-def code_of(summary: Summary) -> Exit:
+def find_run_exit_code(summary: Summary) -> Exit:
     """Return the exit code for the result of one run."""
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED

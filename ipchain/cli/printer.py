@@ -12,16 +12,23 @@ from typing import Final
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.next_steps import offer_next_steps
 from ipchain.cli.options import Output
-from ipchain.cli.play import Batch, Done, RunSettings, is_ci
+from ipchain.cli.play import Batch, FinishedRun, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
-from ipchain.experiment.transports import BY_PROCESSES
+from ipchain.experiment.transports import PROCESS_TRANSPORTS
 from ipchain.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import Terminal, find_width
-from ipchain.report.github import annotations, is_github
-from ipchain.report.summary import together
-from ipchain.report.terminal import ShownRun, conclusion, failures, header, one_of_several, one_run
+from ipchain.report.github import is_github, list_annotations
+from ipchain.report.summary import combine_summaries
+from ipchain.report.terminal import (
+    PrintableRun,
+    format_conclusion,
+    format_quiet_run,
+    format_run_header,
+    format_run_in_batch,
+    format_single_run,
+)
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
@@ -30,7 +37,7 @@ _UNATTENDED_PROGRESS_DELAY_US: Final = 30 * SECOND
 """The delay before the first progress line if a script reads standard error: it may take any line for an error."""
 
 
-def transport_label(settings: RunSettings, duration_us: Micros | None = None) -> str:
+def describe_transport(settings: RunSettings, duration_us: Micros | None = None) -> str:
     """Describe the transport. Given the total duration of live runs, add how long they take and how to shorten that."""
     if settings.transport == "simulated":
         return "simulated"
@@ -41,7 +48,7 @@ def transport_label(settings: RunSettings, duration_us: Micros | None = None) ->
         return label
 
     wall_time = format_duration(ceil(duration_us / settings.speed / SECOND) * SECOND)
-    if settings.transport not in BY_PROCESSES:
+    if settings.transport not in PROCESS_TRANSPORTS:
         faster_option = "--speed max"
     elif settings.speed == 1:
         faster_option = "--speed 5"
@@ -63,7 +70,7 @@ class Printer:
         self._header: Paragraph | None = None
         self._next_steps: list[Paragraph] = []
         self._is_live = False
-        self._previous_run: ShownRun | None = None
+        self._previous_run: PrintableRun | None = None
 
     def open(self, plan: Plan, settings: RunSettings) -> None:
         """Announce how long live runs will take, and prepare the header, which is printed later, below the answer."""
@@ -73,17 +80,19 @@ class Printer:
         self.announce(settings, sum(scenario.duration_us for _, scenario in plan))
         if self._is_single_run:
             run, scenario = plan[0]
-            signatures = "ed25519" if settings.transport in BY_PROCESSES else settings.signatures
-            self._header = header(replace(scenario, seed=run.seed), VERSION, transport_label(settings), signatures)
+            signatures = "ed25519" if settings.transport in PROCESS_TRANSPORTS else settings.signatures
+            self._header = format_run_header(
+                replace(scenario, seed=run.seed), VERSION, describe_transport(settings), signatures
+            )
             if not self._is_live:
                 self._next_steps = list(offer_next_steps(scenario, run.scenario))
         elif self._is_live:
-            self._header = Paragraph(f"ipchain {VERSION} · {transport_label(settings)}", "faint")
+            self._header = Paragraph(f"ipchain {VERSION} · {describe_transport(settings)}", "faint")
 
     def announce(self, settings: RunSettings, duration_us: Micros) -> None:
         """Print on standard error how long live runs of this total duration will take."""
         if settings.transport != "simulated" and settings.speed != "max" and not self.output.quiet:
-            print(f"  {transport_label(settings, duration_us)}", file=sys.stderr, flush=True)
+            print(f"  {describe_transport(settings, duration_us)}", file=sys.stderr, flush=True)
 
     @contextmanager
     def progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:
@@ -92,7 +101,7 @@ class Printer:
             "running" if self._is_single_run else f"{escape_controls(Path(planned.scenario).name)} seed {planned.seed}"
         )
         if self.output.quiet:
-            yield progress.RunDisplay(progress.silence)
+            yield progress.RunDisplay(progress.ignore_progress)
         elif self._is_live:
             with self._open_live_display(name) as display:
                 yield display
@@ -111,23 +120,25 @@ class Printer:
 
     def _open_simulated_display(self, name: str) -> AbstractContextManager[progress.OnProgress]:
         if self.is_terminal:
-            return progress.bar(self.terminal.stream, name)
+            return progress.show_run_bar(self.terminal.stream, name)
         is_watched = sys.stderr.isatty() or is_ci()
-        return progress.plain_lines(sys.stderr, name, first_us=SECOND if is_watched else _UNATTENDED_PROGRESS_DELAY_US)
+        return progress.show_run_lines(
+            sys.stderr, name, first_us=SECOND if is_watched else _UNATTENDED_PROGRESS_DELAY_US
+        )
 
-    def print_run(self, finished_run: Done) -> None:
+    def print_run(self, finished_run: FinishedRun) -> None:
         """Print the verdicts of a finished run."""
         run = finished_run.shown
         verbose = self.output.verbose
         if self.output.quiet:
-            self.terminal.draw(failures(run))
+            self.terminal.draw(format_quiet_run(run))
         elif self._is_single_run:
-            self.terminal.draw(one_run(run, verbose=verbose, head=self._header))
+            self.terminal.draw(format_single_run(run, verbose=verbose, head=self._header))
         else:
-            self.terminal.draw(one_of_several(run, verbose=verbose, before=self._previous_run))
+            self.terminal.draw(format_run_in_batch(run, verbose=verbose, before=self._previous_run))
             self._previous_run = run
         if is_github(os.environ):
-            self.print_lines(annotations(run.summary, finished_run.planned.scenario))
+            self.print_lines(list_annotations(run.summary, finished_run.planned.scenario))
 
     def print_repetition(self, batch: Batch, folder: Path) -> None:
         """If the batch repeats a stored run, print how the new folder compares with it."""
@@ -135,7 +146,7 @@ class Printer:
         if lines and not self.output.quiet:
             self.print_lines([*lines, ""])
 
-    def conclude(self, finished: Sequence[Done], planned_count: int, exit_code: Exit) -> None:
+    def conclude(self, finished: Sequence[FinishedRun], planned_count: int, exit_code: Exit) -> None:
         """Print the closing lines: the number of runs not started, the overall verdict, and any next steps."""
         if len(finished) < planned_count:
             self.print_lines([f"not started: {planned_count - len(finished)} of {planned_count} runs"])
@@ -146,8 +157,8 @@ class Printer:
         if self._header and not self._is_single_run:
             self.terminal.draw((self._header,))
         runs = [finished_run.shown for finished_run in finished]
-        verdict = together([run.summary for run in runs]).verdict
-        self.terminal.draw(conclusion(runs, verdict, exit_code.value))
+        verdict = combine_summaries([run.summary for run in runs]).verdict
+        self.terminal.draw(format_conclusion(runs, verdict, exit_code.value))
         if exit_code is Exit.HELD:
             self.terminal.draw(self._next_steps)
 

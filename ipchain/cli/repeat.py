@@ -15,18 +15,18 @@ from ipchain.cli.play import Batch, RunSettings
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.replays import is_replay
 from ipchain.experiment.plan import PlannedComparison, PlannedRun, Selection
-from ipchain.register_files.records import OLD_READING
-from ipchain.report.advice.sheet import ADVICE, advice_page
-from ipchain.report.comparison.folder import SHOWN, is_comparison
+from ipchain.register_files.records import OLD_READING_NOTE
+from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
+from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE, is_comparison
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
 from ipchain.report.outcomes import compare_advice, compare_outcomes, encode_cell_verdicts
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
-from ipchain.report.run_folder import EVENTS, read_summary, scenario_to_repeat
+from ipchain.report.run_folder import EVENTS, load_scenario_to_repeat, read_summary
 from ipchain.report.summary import Summary
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 
 
@@ -50,12 +50,12 @@ class StoredRun:
         summary = self._summary
         scenario = self._scenario()
         if any(holding.old_reading for holding in scenario.whole.holdings):
-            print(f"warning: {OLD_READING}", file=sys.stderr)
+            print(f"warning: {OLD_READING_NOTE}", file=sys.stderr)
 
         origin = summary.made_from
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
         stored_files = self._provenance.files_sha256
-        for page_data_file in {FILE, SHOWN, ledgers.FILE} & stored_files.keys():
+        for page_data_file in {FILE, COMPARISON_PAGE_DATA_FILE, ledgers.FILE} & stored_files.keys():
             language = self._files.read(page_data_file, msgspec.json.decode)["language"]
             settings = replace(settings, language=settings.language or language)
 
@@ -70,7 +70,7 @@ class StoredRun:
             settings = replace(settings, speed="max" if speed == "max" else Fraction(speed))
 
         # A single change that the scenario does not list under `but_for` must have come from `--why`.
-        listed_changes = {change for question in questions_of(scenario) for change in question.but_for}
+        listed_changes = {change for question in list_questions(scenario) for change in question.but_for}
         causes = summary.answer.questions[0].but_for if summary.answer and summary.answer.questions else ()
         if any(cause.change not in listed_changes and "+" not in cause.change for cause in causes):
             settings = replace(settings, searches_causes=True)
@@ -89,7 +89,7 @@ class StoredRun:
         if trace_count == len(cells) * len(origin.seeds):
             settings = replace(settings, keep_trace="all")
 
-        command = self._files.read(SHOWN, msgspec.json.decode)["command"]
+        command = self._files.read(COMPARISON_PAGE_DATA_FILE, msgspec.json.decode)["command"]
         selection = Selection(overrides=origin.overrides, allow_large=True)
         comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, origin.seeds, selection, command)
         if self._has_advice:
@@ -100,18 +100,18 @@ class StoredRun:
     @cached_property
     def _stored_advice(self) -> Advice:
         """The stored advice, without files that advice never writes. Raises DamagedRun if it cannot be shown."""
-        advice = self._files.json(ADVICE, Advice)
+        advice = self._files.json(ADVICE_JSON, Advice)
         try:
-            advice_page(advice)
+            render_advice_page(advice)
         except (LookupError, ValueError, TypeError, ArithmeticError, AssertionError) as error:
-            raise DamagedRun(f"{self._name} is damaged: {ADVICE} holds no advice that can be shown") from error
+            raise DamagedRun(f"{self._name} is damaged: {ADVICE_JSON} holds no advice that can be shown") from error
         return replace(advice, replays={path: text for path, text in advice.replays.items() if is_replay(path)})
 
     def _scenario(self) -> Scenario:
         summary = self._summary
         origin = summary.made_from
         cell = tuple(summary.made_from.cell.items()) if isinstance(summary, Summary) else ()
-        return scenario_to_repeat(self._folder, origin.scenario, origin.overrides, cell)
+        return load_scenario_to_repeat(self._folder, origin.scenario, origin.overrides, cell)
 
     def compare(self, folder: Path) -> Iterator[str]:
         """Yield lines that say how the repetition in `folder` compares with this stored run."""
@@ -157,7 +157,7 @@ class StoredRun:
 
     @property
     def _has_advice(self) -> bool:
-        return isinstance(self._summary, ComparisonSummary) and ADVICE in self._provenance.files_sha256
+        return isinstance(self._summary, ComparisonSummary) and ADVICE_JSON in self._provenance.files_sha256
 
     def _collect_versions(self) -> dict[str, str]:
         provenance = self._provenance

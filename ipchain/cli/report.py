@@ -11,8 +11,8 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.page.sections import Reader
-from ipchain.report.rewrite import USUAL_READER, write_page_again
-from ipchain.sentences.catalogue import language_of
+from ipchain.report.rewrite import DEFAULT_READER, write_page_again
+from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import escape_controls
 
 _RUNS: Final = Path("runs")
@@ -26,35 +26,35 @@ def report(
     /,
     *,
     lang: Lang = "",
-    reader: Annotated[Reader, flag("--for", help="Whose page it is: member, researcher or engineer.")] = USUAL_READER,
+    reader: Annotated[Reader, flag("--for", help="Whose page it is: member, researcher or engineer.")] = DEFAULT_READER,
     output: Annotated[Path | None, flag("--output", "-o", help="Write the page here.")] = None,
     open_it: Open = False,
     runs: RunsFolder = _RUNS,
 ) -> Exit:
     """Write the page of a run again, in another language or for another reader."""
-    language = language_of(lang) if lang else None
-    path = write_page_again(_folder(run, runs), language, reader, output)
+    language = parse_language(lang) if lang else None
+    path = write_page_again(_find_run_folder(run, runs), language, reader, output)
     print(escape_controls(str(path)))
     if open_it:
-        show(path)
+        open_in_browser(path)
     return Exit.HELD
 
 
-def show(path: Path) -> None:
+def open_in_browser(path: Path) -> None:
     """Open a report in the default browser. Raises UsageError if there is no browser."""
     if not webbrowser.open(path.resolve().as_uri()):
         raise UsageError(f"no browser could be started; open {path} yourself")
 
 
-def try_to_show(path: Path) -> None:
+def try_open_in_browser(path: Path) -> None:
     """Open a report, and only warn if there is no browser: the exit code must remain the run's verdict."""
     try:
-        show(path)
+        open_in_browser(path)
     except UsageError as error:
         print(escape_controls(str(error)), file=sys.stderr)
 
 
-def _folder(run: Path, runs: Path) -> Path:
+def _find_run_folder(run: Path, runs: Path) -> Path:
     """Return `run` if that path exists, else the folder of that name under `runs`, if there is one."""
     candidate = runs / run
     return candidate if not run.exists() and candidate.is_dir() else run

@@ -16,26 +16,26 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from ipchain.cli.exit_codes import Exit, strongest
+from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.play import Batch, RunSettings
 from ipchain.cli.repeat import StoredRun
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.problems import ScenarioError
-from ipchain.report.archive.citation import build_of
+from ipchain.report.archive.citation import describe_build
 from ipchain.report.archive.reading import unpack
-from ipchain.report.comparison.folder import SHOWN
+from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
-from ipchain.report.run_folder import old_readings
+from ipchain.report.run_folder import list_legacy_overrides
 from ipchain.report.summary import Summary
 from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
+from ipchain.scenario.loader import load_all_cells, load_cell, load_text, to_scenario_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import MOST_RUNS
-from ipchain.sentences.catalogue import language_of
+from ipchain.scenario.sections.comparison import MAX_COMPARISON_RUNS
+from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION, code_sha256, is_earlier_release
 
@@ -68,13 +68,17 @@ class ArchivedRun(StoredRun):
     @property
     def other_build(self) -> str:
         """The build of ipchain that made the run; empty if it is the current build."""
-        return "" if self._provenance.code_sha256 == code_sha256() else build_of(self._provenance)
+        return "" if self._provenance.code_sha256 == code_sha256() else describe_build(self._provenance)
 
     def batch(self, settings: RunSettings) -> Batch:
         """Build the batch that repeats the run. Raises UsageError and ScenarioError."""
-        for file, page_type in ((FILE, _PageData), (ledgers.FILE, _PageData), (SHOWN, _ComparisonPageData)):
+        for file, page_type in (
+            (FILE, _PageData),
+            (ledgers.FILE, _PageData),
+            (COMPARISON_PAGE_DATA_FILE, _ComparisonPageData),
+        ):
             if file in self._provenance.files_sha256:
-                language_of(self._files.json(file, page_type).language)
+                parse_language(self._files.json(file, page_type).language)
         return super().batch(settings)
 
     def _scenario(self) -> Scenario:
@@ -101,10 +105,10 @@ class ArchivedRun(StoredRun):
 
         Records of another version may differ because a reader has been fixed since; they only get a warning.
         """
-        text = replace(text_of(scenario, allow_large=True), stored_registers=b"")
+        text = replace(to_scenario_text(scenario, allow_large=True), stored_registers=b"")
         try:
-            loaded = cell_of(text, scenario.cell) if scenario.cell else load_text(text)
-            cells = cells_of(loaded, allow_large=True)
+            loaded = load_cell(text, scenario.cell) if scenario.cell else load_text(text)
+            cells = load_all_cells(loaded, allow_large=True)
         except ScenarioError:
             cells = ()
         records = {register.source: register.taken for cell in cells for register in cell.parsed_registers}
@@ -123,11 +127,13 @@ class ArchivedRun(StoredRun):
         inputs = self._files.inputs()
         registers = self._files.stored_registers()
         run_count = 1 if isinstance(summary, Summary) else len(summary.made_from.cells) * len(summary.made_from.seeds)
-        if run_count > MOST_RUNS:
-            raise UsageError(f"{self._folder} has {run_count:,} runs; more than {MOST_RUNS:,} need --allow-large")
+        if run_count > MAX_COMPARISON_RUNS:
+            raise UsageError(
+                f"{self._folder} has {run_count:,} runs; more than {MAX_COMPARISON_RUNS:,} need --allow-large"
+            )
         for file, overrides in (
             ("scenario.yaml", summary.made_from.overrides),
-            ("scenario.resolved.yaml", old_readings(self._files)),
+            ("scenario.resolved.yaml", list_legacy_overrides(self._files)),
         ):
             source = self._files.read(file, bytes)
             try:
@@ -236,7 +242,7 @@ class Reproduction:
     @property
     def code(self) -> Exit:
         """The exit code, which says whether the runs repeated so far were reproduced."""
-        return strongest([Exit.HELD, *self._outcomes])
+        return pick_most_severe([Exit.HELD, *self._outcomes])
 
     @property
     def _criterion(self) -> str:
@@ -268,7 +274,7 @@ class Reproduction:
 
 
 @contextmanager
-def reproduction(name: str, settings: RunSettings, *, allow_large: bool) -> Iterator[Reproduction]:
+def open_reproduction(name: str, settings: RunSettings, *, allow_large: bool) -> Iterator[Reproduction]:
     """Unpack the archive for as long as the block lasts. Raises UsageError, ScenarioError and NothingToRun."""
     with TemporaryDirectory(prefix="ipchain-") as temporary:
         scratch = Path(temporary).resolve()

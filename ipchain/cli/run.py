@@ -14,12 +14,12 @@ import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.ci_reports import CiReports
-from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
+from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
-from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
+from ipchain.cli.exit_codes import Exit, apply_exit_zero, pick_most_severe
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, check_jobs, check_seed
-from ipchain.cli.play import Batch, ComparisonDone, Done, RunSettings, one_by_one
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, check_jobs, check_seed
+from ipchain.cli.play import Batch, FinishedComparison, FinishedRun, RunSettings, run_sequentially
 from ipchain.cli.printer import Printer
 from ipchain.cli.run_options import OUTPUT, SCENARIO, Choice, FileFlags, RunFlags
 from ipchain.errors import UsageError
@@ -30,22 +30,22 @@ from ipchain.experiment.plan import (
     Selection,
     is_archive,
     is_stored_run,
-    plan,
-    seeds_of,
+    parse_seeds,
+    plan_runs,
 )
-from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
-from ipchain.report.folder import PAGE, point_latest, ready
-from ipchain.report.summary import together
-from ipchain.scenario.checking.estimate import Estimate, estimate, in_turn
-from ipchain.scenario.describing.explain import timeline
-from ipchain.scenario.loader import cells_of
+from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
+from ipchain.report.folder import PAGE, point_latest, prepare_runs_folder
+from ipchain.report.summary import combine_summaries
+from ipchain.scenario.checking.estimate import Estimate, estimate_run_cost, sum_sequential_costs
+from ipchain.scenario.describing.explain import format_timeline
+from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import models_of, promise_of_models
+from ipchain.scenario.parts import describe_tolerance_by_ledger, format_consensus_models
 from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import format_count
-from ipchain.sentences.catalogue import language_of
+from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.moments import format_run_time
-from ipchain.sentences.visible_text import as_json, escape_controls
+from ipchain.sentences.visible_text import encode_json_file, escape_controls
 
 if TYPE_CHECKING:
     from ipchain.cli.reproduce import Reproduction
@@ -68,16 +68,18 @@ def print_plan(
         if run.scenario not in described_scenarios:
             described_scenarios.add(run.scenario)
             print(escape_controls(f"{scenario.title} ({run.scenario})"))
-            print(f"  {promise_of_models(scenario)}")
+            print(f"  {describe_tolerance_by_ledger(scenario)}")
             print(f"  {len(scenario.expect)} expectations, {format_run_time(scenario.duration_us)} simulated")
-            for line in timeline(scenario):
+            for line in format_timeline(scenario):
                 print(escape_controls(f"  {line}"))
         print(f"  seed {run.seed}")
     for comparison in comparisons:
         _print_comparison_plan(comparison)
     run_count = len(planned) + sum(len(comparison.cells) * len(comparison.seeds) for comparison in comparisons)
     run_count_text = format_count(run_count, "run")
-    cost = in_turn([*(estimate(scenario) for _, scenario in planned), *map(_estimate_comparison, comparisons)])
+    cost = sum_sequential_costs(
+        [*(estimate_run_cost(scenario) for _, scenario in planned), *map(_estimate_comparison, comparisons)]
+    )
     print(f"Simulated on one processor, this needs roughly {cost}.")
     print(escape_controls(f"{run_count_text} would be kept below {runs}. Nothing was run."))
     return Exit.HELD
@@ -89,16 +91,18 @@ def _print_comparison_plan(comparison: PlannedComparison) -> None:
     for line in describe_comparison(comparison.comparing):
         print(escape_controls(f"  {line}"))
     print(f"  now: {len(comparison.cells)} cells, {len(comparison.seeds)} seeds")
-    for line in timeline(scenario):
+    for line in format_timeline(scenario):
         print(escape_controls(f"  {line}"))
 
 
 def _estimate_comparison(comparison: PlannedComparison) -> Estimate:
     selected_cells = {cell.choice for cell in comparison.cells}
     estimates = [
-        estimate(cell) for cell in cells_of(comparison.scenario, allow_large=True) if cell.cell in selected_cells
+        estimate_run_cost(cell)
+        for cell in load_all_cells(comparison.scenario, allow_large=True)
+        if cell.cell in selected_cells
     ]
-    return in_turn(estimates * len(comparison.seeds))
+    return sum_sequential_costs(estimates * len(comparison.seeds))
 
 
 def _build_comparison_row(comparison: PlannedComparison) -> dict[str, object]:
@@ -120,13 +124,13 @@ def _build_run_row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
         "name": scenario.name,
         "seed": run.seed,
         "overrides": list(run.overrides),
-        "model": models_of(scenario),
+        "model": format_consensus_models(scenario),
         "offices": [office.code for office in scenario.offices],
         "duration_us": scenario.duration_us,
         "steps": [step.id for step in scenario.steps],
         "faults": [fault.id for fault in scenario.faults],
         "expect": [expectation.id for expectation in scenario.expect],
-        "estimate": estimate(scenario)._asdict(),
+        "estimate": estimate_run_cost(scenario)._asdict(),
     }
 
 
@@ -134,13 +138,13 @@ SLOWEST: Final = Fraction(1, 100)
 FASTEST: Final = Fraction(1000)
 
 
-def transport_and_speed(transport: Transport, speed: str) -> tuple[Transport, Speed]:
+def parse_transport_and_speed(transport: Transport, speed: str) -> tuple[Transport, Speed]:
     """Return the transport and the speed of a live run relative to real time. Raises UsageError."""
     if transport == "simulated":
         if speed:
             raise UsageError(f"--speed {speed} is for live runs; a simulated one is as fast as this computer")
         return transport, Fraction(1)
-    if transport in BY_PROCESSES and speed == "max":
+    if transport in PROCESS_TRANSPORTS and speed == "max":
         raise UsageError(f"--speed max is for one process; with --transport {transport} write a number, as 10 or 0.5")
     return transport, _parse_speed(speed) if speed else Fraction(1)
 
@@ -173,7 +177,7 @@ def run(
     ],
     choice: Choice = _CHOICE,
     flags: RunFlags = _RUN_FLAGS,
-    output: Annotated[Output, Parameter(group=OUTPUT)] = PLAIN,
+    output: Annotated[Output, Parameter(group=OUTPUT)] = DEFAULT_OUTPUT,
     files: FileFlags = _FILE_FLAGS,
 ) -> Exit:
     """Run scenarios, check their expectations and save the results."""
@@ -196,12 +200,12 @@ def _run(
     exit_stack: ExitStack,
     reports: CiReports,
 ) -> Exit:
-    transport, speed = transport_and_speed(flags.transport, flags.speed)
+    transport, speed = parse_transport_and_speed(flags.transport, flags.speed)
     if flags.why and transport != "simulated":
         raise UsageError("--why plays a story again, and only a simulated run repeats exactly; take --transport away")
     check_jobs(flags.jobs, flags.scheduler)
-    budget_us = time_budget_us(flags.time_budget) if flags.time_budget else None
-    language = language_of(files.lang) if files.lang else None
+    budget_us = parse_time_budget(flags.time_budget) if flags.time_budget else None
+    language = parse_language(files.lang) if files.lang else None
 
     command = ("ipchain", *sys.argv[1:])
     settings = RunSettings(
@@ -222,16 +226,16 @@ def _run(
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs, as_json=output.json)
 
-    ready(files.runs)
+    prepare_runs_folder(files.runs)
     reports.check_writable()
     printer = Printer(output, alone=len(planned) == 1 and not comparisons)
     printer.open(planned, batches[0].settings)
     finished = reports.runs
     compared = reports.comparisons
     try:
-        with terminated_like_interrupted(), _only_json_on_stdout(output):
+        with treat_termination_as_interrupt(), _only_json_on_stdout(output):
             for result in _run_batches(batches, flags, Deadline.after(budget_us), printer):
-                if isinstance(result, Done):
+                if isinstance(result, FinishedRun):
                     finished.append(result)
                 else:
                     compared.append(result)
@@ -240,7 +244,7 @@ def _run(
 
     reports.write(list(_find_problems(reports, len(planned), len(comparisons), archives.values())))
     archive_codes = [archive.code for archive in archives.values()]
-    code = _code(finished, compared, len(planned), len(comparisons), flags, archive_codes)
+    code = _decide_exit_code(finished, compared, len(planned), len(comparisons), flags, archive_codes)
     if planned:
         printer.conclude(finished, len(planned), code)
     printer.terminal.draw(line for done in compared for line in done.last)
@@ -248,7 +252,7 @@ def _run(
     if output.json:
         summaries = [done.shown.summary for done in finished]
         if summaries:
-            print_json(as_json(summaries[0] if len(planned) == 1 else together(summaries)))
+            print_json(encode_json_file(summaries[0] if len(planned) == 1 else combine_summaries(summaries)))
         for comparison in compared:
             print_json(comparison.json)
     if files.open_page and code is not Exit.INTERRUPTED:
@@ -265,12 +269,12 @@ def _only_json_on_stdout(output: Output) -> AbstractContextManager[object]:
 
 def _open_page(results: Sequence[tuple[Path, Exit]]) -> None:
     """Open the report of the first run that did not pass, else that of the last run."""
-    from ipchain.cli.report import try_to_show  # noqa: PLC0415 - loads the code of comparisons
+    from ipchain.cli.report import try_open_in_browser  # noqa: PLC0415 - loads the code of comparisons
 
     if not results:
         return
     folder = next((folder for folder, code in results if code is not Exit.HELD), results[-1][0])
-    try_to_show(folder / PAGE)
+    try_open_in_browser(folder / PAGE)
 
 
 def _plan_batches(names: Sequence[str], choice: Choice, settings: RunSettings) -> Iterator[Batch]:
@@ -278,7 +282,7 @@ def _plan_batches(names: Sequence[str], choice: Choice, settings: RunSettings) -
     stored_runs = {Path(name).resolve(): name for name in names if is_stored_run(Path(name))}
     scenario_names = [name for name in names if not is_stored_run(Path(name))]
     if scenario_names or not stored_runs:
-        planned_runs, comparisons = plan(
+        planned_runs, comparisons = plan_runs(
             scenario_names,
             _build_selection(choice),
             strict=settings.strict,
@@ -294,10 +298,10 @@ def _plan_batches(names: Sequence[str], choice: Choice, settings: RunSettings) -
 
 
 def _open_archive(name: str, choice: Choice, settings: RunSettings, exit_stack: ExitStack) -> "Reproduction":
-    from ipchain.cli.reproduce import reproduction  # noqa: PLC0415 - loads the code of comparisons
+    from ipchain.cli.reproduce import open_reproduction  # noqa: PLC0415 - loads the code of comparisons
 
     _refuse_changes(name, choice)
-    return exit_stack.enter_context(reproduction(name, settings, allow_large=choice.allow_large))
+    return exit_stack.enter_context(open_reproduction(name, settings, allow_large=choice.allow_large))
 
 
 def _refuse_changes(name: str, choice: Choice) -> None:
@@ -307,24 +311,24 @@ def _refuse_changes(name: str, choice: Choice) -> None:
 
 def _run_batches(
     batches: Sequence[Batch], flags: RunFlags, deadline: Deadline, printer: Printer
-) -> Iterator[Done | ComparisonDone]:
+) -> Iterator[FinishedRun | FinishedComparison]:
     """Run and print the batches in order, until an interruption, the deadline or `--fail-fast` stops them."""
     is_stopped = False
     for batch in batches:
         if is_stopped:
             return
-        for result in _played(batch.runs, batch.settings, flags, deadline, printer):
+        for result in _start_runs(batch.runs, batch.settings, flags, deadline, printer):
             yield result
             printer.print_run(result)
             printer.print_repetition(batch, result.shown.folder)
             is_stopped |= flags.stops_after(result)
         for planned in batch.comparisons:
-            from ipchain.cli.comparisons import Work, run_comparison  # noqa: PLC0415 - single runs do not need it
+            from ipchain.cli.comparisons import ExecutionOptions, run_comparison  # noqa: PLC0415 - single runs do not need it
 
             if is_stopped or deadline.is_over:
                 return
             fresh = flags.fresh or batch.compare is not None
-            work = Work(flags.jobs, flags.scheduler, deadline.left_us(), flags.fail_fast, fresh)
+            work = ExecutionOptions(flags.jobs, flags.scheduler, deadline.left_us(), flags.fail_fast, fresh)
             compared = run_comparison(planned, batch.settings, work, printer)
             yield compared
             printer.print_repetition(batch, compared.folder)
@@ -337,28 +341,28 @@ def _build_selection(choice: Choice) -> Selection:
     check_seed(choice.seed)
     seeds: tuple[int, ...] = ()
     if choice.seeds:
-        seeds = seeds_of(choice.seeds)
+        seeds = parse_seeds(choice.seeds)
     elif choice.seed is not None:
         seeds = (choice.seed,)
     return Selection(seeds, choice.overrides, choice.only, choice.tags, choice.allow_large, choice.where)
 
 
-def _played(
+def _start_runs(
     planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: Printer
-) -> Iterator[Done]:
+) -> Iterator[FinishedRun]:
     # Concurrent live runs would delay one another.
     default_jobs = 1 if settings.transport != "simulated" else os.cpu_count() or 1
     jobs = min(len(planned), flags.jobs or default_jobs)
     if jobs <= 1:
-        return one_by_one(planned, settings, deadline, flags.stops_after, printer.progress_display)
-    from ipchain.cli.jobs import in_processes  # noqa: PLC0415 - a single run needs no multiprocessing
+        return run_sequentially(planned, settings, deadline, flags.stops_after, printer.progress_display)
+    from ipchain.cli.jobs import run_in_processes  # noqa: PLC0415 - a single run needs no multiprocessing
 
-    return in_processes(planned, settings, deadline, flags.stops_after, jobs)
+    return run_in_processes(planned, settings, deadline, flags.stops_after, jobs)
 
 
-def _code(
-    finished: Sequence[Done],
-    compared: Sequence[ComparisonDone],
+def _decide_exit_code(
+    finished: Sequence[FinishedRun],
+    compared: Sequence[FinishedComparison],
     run_count: int,
     comparison_count: int,
     flags: RunFlags,
@@ -368,8 +372,8 @@ def _code(
     if len(finished) < run_count or len(compared) < comparison_count:
         # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)
-    code = strongest(codes)
-    return under_exit_zero(code) if flags.exit_zero else code
+    code = pick_most_severe(codes)
+    return apply_exit_zero(code) if flags.exit_zero else code
 
 
 def _find_problems(
@@ -388,7 +392,7 @@ def _find_problems(
             yield " ".join(archive.conclusion())
 
 
-def _update_latest_link(finished: Sequence[Done], compared: Sequence[ComparisonDone], runs: Path) -> None:
+def _update_latest_link(finished: Sequence[FinishedRun], compared: Sequence[FinishedComparison], runs: Path) -> None:
     if compared:
         point_latest(runs, compared[-1].folder.name)
     elif finished:

@@ -8,7 +8,7 @@ from cyclopts import Group, Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import AllowLarge, RunsFolder, flag
-from ipchain.cli.play import ComparisonDone, Done
+from ipchain.cli.play import FinishedComparison, FinishedRun
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import Transport
 
@@ -120,7 +120,7 @@ class RunFlags:
         bool, flag("--exit-zero", group=_CI, help="Exit 0 whatever the verdict; 2, 4 and 70 remain.")
     ] = False
 
-    def stops_after(self, result: Done | ComparisonDone) -> bool:
+    def stops_after(self, result: FinishedRun | FinishedComparison) -> bool:
         """Return whether this result stops all further runs: an interruption, or a failure under `--fail-fast`."""
         return result.code is Exit.INTERRUPTED or (self.fail_fast and result.code is not Exit.HELD)
 

@@ -17,7 +17,7 @@ from ipchain.node.control_messages import NodeStatus
 from ipchain.node.presence import is_present
 from ipchain.node.storage.disk import check_access
 from ipchain.problems import InvalidValue, Position, Problem, Source
-from ipchain.scenario.data.offices import is_office_code, unknown_office
+from ipchain.scenario.data.offices import is_office_code, report_unknown_office
 from ipchain.scenario.reading.parsed import ProblemReport
 
 TIMEOUT_S: Final = 30
@@ -35,21 +35,21 @@ Folder = Annotated[Path | None, flag("--folder", help="The office's own folder; 
 Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folder when left out.")]
 
 
-def office_code(text: str) -> OfficeId:
+def parse_office_code(text: str) -> OfficeId:
     """Parse an office code. Raises UsageError for an unknown one, with the same advice as for a scenario file."""
     if not is_office_code(text):
         report = ProblemReport()
-        unknown_office(text, Position(Source.of("command line", text), 1, 1), report)
-        raise mistyped(report.problems[0])
+        report_unknown_office(text, Position(Source.of("command line", text), 1, 1), report)
+        raise to_usage_error(report.problems[0])
     return OfficeId(text)
 
 
-def mistyped(problem: InvalidValue | Problem) -> UsageError:
+def to_usage_error(problem: InvalidValue | Problem) -> UsageError:
     """Convert a problem that the scenario reader found in a value into a command-line error."""
     return UsageError("; ".join(filter(None, (problem.message, problem.note, *problem.advice))))
 
 
-def data_of(office: str, folder: Path | None, data: Path | None) -> Path:
+def resolve_data_folder(office: str, folder: Path | None, data: Path | None) -> Path:
     """Return the office's data folder, which holds its control socket."""
     return data or (folder or Path("network") / "offices" / office) / "data"
 
@@ -72,7 +72,7 @@ async def connect_when_ready(data: Path, listener: Listener | None = None) -> As
         yield client
 
 
-async def until_set_or_gone(client: ControlClient, event: asyncio.Event, timeout_s: float) -> None:
+async def wait_until_set_or_gone(client: ControlClient, event: asyncio.Event, timeout_s: float) -> None:
     """Wait until the event is set, the office stops, or the timeout expires."""
     waiters = [asyncio.ensure_future(trigger.wait()) for trigger in (event, client.gone)]
     await asyncio.wait(waiters, timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED)
@@ -80,12 +80,12 @@ async def until_set_or_gone(client: ControlClient, event: asyncio.Event, timeout
         waiter.cancel()
 
 
-def answered(office: str, exchange: Coroutine[Any, Any, Result]) -> Result:
+def run_exchange(office: str, exchange: Coroutine[Any, Any, Result]) -> Result:
     """Run an exchange with the office. Raises ComputerError or UsageError if it is down or refuses."""
     try:
         return asyncio.run(exchange)
     except OfficeGone as error:
-        office_code(office)  # a mistyped code gets its own error
+        parse_office_code(office)  # a mistyped code gets its own error
         raise ComputerError(f"{error}; start {office}, or name its folder with --folder") from error
     except RequestRefused as error:
         error_type = UsageError if error.reason in _USAGE_REASONS else ComputerError

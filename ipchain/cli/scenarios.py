@@ -14,8 +14,8 @@ from cyclopts import App, Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force
 from ipchain.errors import ComputerError, UsageError
-from ipchain.scenario.describing.json_schema import SCHEMA_ID, scenario_schema
-from ipchain.scenario.files import NEEDS_SUFFIX, shipped_cases, shipped_needs, shipped_scenarios
+from ipchain.scenario.describing.json_schema import SCHEMA_ID, build_scenario_schema
+from ipchain.scenario.files import NEEDS_SUFFIX, list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs import reading
 from ipchain.sentences.visible_text import escape_controls
@@ -27,15 +27,15 @@ _SCHEMA_IDS: Final = {SCHEMA_FILE: SCHEMA_ID, _NEEDS_SCHEMA_FILE: reading.SCHEMA
 _HOW_TO_COPY: Final = re.compile(rb"\A# To change this scenario: .*\n")
 
 
-def example(name: str) -> tuple[str, bytes]:
+def read_example(name: str) -> tuple[str, bytes]:
     """Return the file name and content of a shipped scenario, case or needs file.
 
     The name may be given with or without its group. Raises UsageError if it is unknown.
     """
-    examples = (*shipped_scenarios(with_large=True), *shipped_cases(), *shipped_needs())
+    examples = (*list_shipped_scenarios(with_large=True), *list_shipped_cases(), *list_shipped_needs())
     matches = {full_name: file for full_name, file in examples if name in (full_name, full_name.rpartition("/")[2])}
     if not matches:
-        names = [full_name.rpartition("/")[2] for full_name, _ in shipped_scenarios(with_large=True)]
+        names = [full_name.rpartition("/")[2] for full_name, _ in list_shipped_scenarios(with_large=True)]
         close_matches = get_close_matches(name, names, n=1)
         hint = f"did you mean '{close_matches[0]}'?" if close_matches else f"there are: {', '.join(names)}"
         raise UsageError(f"there is no shipped scenario '{name}'; {hint}")
@@ -43,12 +43,12 @@ def example(name: str) -> tuple[str, bytes]:
     return file.name, file.read_bytes()
 
 
-def with_schema(target: Path, scenario: bytes, *, is_needs: bool = False) -> dict[Path, bytes]:
+def build_files_with_schema(target: Path, scenario: bytes, *, is_needs: bool = False) -> dict[Path, bytes]:
     """Return the files to write: the scenario or needs file, whose first line names its schema, and that schema."""
     if is_needs:
-        schema_name, schema = _NEEDS_SCHEMA_FILE, reading.needs_schema()
+        schema_name, schema = _NEEDS_SCHEMA_FILE, reading.build_needs_schema()
     else:
-        schema_name, schema = SCHEMA_FILE, scenario_schema()
+        schema_name, schema = SCHEMA_FILE, build_scenario_schema()
 
     schema_comment = f"# yaml-language-server: $schema=./{schema_name}\n".encode()
     schema_text = json.dumps(schema, ensure_ascii=False, indent=1) + "\n"
@@ -109,7 +109,7 @@ def copy(
     force: Force = False,
 ) -> Exit:
     """Copy a shipped scenario into a folder or to a file, with the schema for editors beside it."""
-    file_name, content = example(name)
+    file_name, content = read_example(name)
     is_file = where.suffix in {".yaml", ".yml"} and not where.is_dir()
     target = where if is_file else where / file_name
 
@@ -117,7 +117,7 @@ def copy(
     if b"\nholdings:" in content:
         input_files = {target.parent / input_name: input_bytes for input_name, input_bytes in load(name).beside}
     is_needs = file_name.endswith(NEEDS_SUFFIX)
-    write_files(with_schema(target, content, is_needs=is_needs) | input_files, force=force)
+    write_files(build_files_with_schema(target, content, is_needs=is_needs) | input_files, force=force)
     verb = "advise" if is_needs else "run"
     print(escape_controls(f"{target} is yours to change. Run it: ipchain {verb} {shlex.quote(str(target))}"))
     return Exit.HELD

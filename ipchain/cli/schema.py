@@ -12,30 +12,30 @@ from ipchain.experiment.advice import advice
 from ipchain.report.comparison import summary as comparison_summary
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.summary import FORMAT, Summary
-from ipchain.scenario.describing.json_schema import scenario_schema
-from ipchain.scenario.needs.reading import needs_schema
+from ipchain.scenario.describing.json_schema import build_scenario_schema
+from ipchain.scenario.needs.reading import build_needs_schema
 from ipchain.trace.events import KINDS
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
 
-def summary_schema() -> dict[str, Any]:
+def build_summary_schema() -> dict[str, Any]:
     """Build the schema of a run's summary.json from the types that write it."""
     return {"$schema": DIALECT, "$id": FORMAT, "title": "What one run showed", **msgspec.json.schema(Summary)}
 
 
-def comparison_schema() -> dict[str, Any]:
+def build_comparison_schema() -> dict[str, Any]:
     """Build the schema of a comparison's summary.json from the types that write it."""
     generated = msgspec.json.schema(ComparisonSummary)
     return {"$schema": DIALECT, "$id": comparison_summary.FORMAT, "title": "What a comparison showed", **generated}
 
 
-def advice_schema() -> dict[str, Any]:
+def build_advice_schema() -> dict[str, Any]:
     """Build the schema of data/advice.json from the types that write it."""
     return {"$schema": DIALECT, "$id": advice.FORMAT, "title": "Advice", **msgspec.json.schema(advice.Advice)}
 
 
-def event_schema() -> dict[str, Any]:
+def build_event_schema() -> dict[str, Any]:
     """Build the schema of one line of data/events.jsonl: `at`, `event`, and the fields of that event."""
     generated = msgspec.json.schema(reduce(or_, KINDS))
     for kind in KINDS:
@@ -52,12 +52,12 @@ def schema(what: Literal["scenario", "summary", "comparison", "events", "needs",
     `comparison` is the summary.json of a comparison, `needs` a needs file, and `advice` the answer to one.
     """
     builders = {
-        "scenario": scenario_schema,
-        "summary": summary_schema,
-        "comparison": comparison_schema,
-        "events": event_schema,
-        "needs": needs_schema,
-        "advice": advice_schema,
+        "scenario": build_scenario_schema,
+        "summary": build_summary_schema,
+        "comparison": build_comparison_schema,
+        "events": build_event_schema,
+        "needs": build_needs_schema,
+        "advice": build_advice_schema,
     }
     json_schema = builders[what]()
     print_json(msgspec.json.format(msgspec.json.encode(json_schema), indent=2))

@@ -19,15 +19,15 @@ from ipchain.cli.running_office import (
     Data,
     Folder,
     Running,
-    answered,
     check_office,
     connect_when_ready,
-    data_of,
+    resolve_data_folder,
+    run_exchange,
 )
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import RightId
-from ipchain.node.control_messages import EntryTold, RightTold
-from ipchain.node.local_network.state import status_advice
+from ipchain.node.control_messages import RegisterEntryInfo, RightTold
+from ipchain.node.local_network.state import format_status_advice
 from ipchain.problems import truncate
 from ipchain.rights.items import Deposited
 from ipchain.rights.lifecycle import PHASE, Phase, State
@@ -51,7 +51,7 @@ def show(
 
     Exit code 1: no right of this name is on its ledger.
     """
-    data_folder = data_of(office, folder, data)
+    data_folder = resolve_data_folder(office, folder, data)
     day = on or datetime.now(UTC).date()
     try:
         right.encode()
@@ -82,9 +82,11 @@ def show(
         return Exit.HELD if response.view is not None else Exit.NOT_HELD
 
     try:
-        return answered(office, ask())
+        return run_exchange(office, ask())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(data_folder)}") from None
+        raise ComputerError(
+            f"{office} has not answered for {TIMEOUT_S} s; see {format_status_advice(data_folder)}"
+        ) from None
 
 
 def _format_block_count(response: RightTold) -> str:
@@ -100,7 +102,7 @@ def _describe_right(view: RightView, response: RightTold) -> Iterator[str]:
         yield f"  {entry.office}  {'; '.join(_describe_state_and_dates(entry, view, response.on))}"
     for office in view.awaiting:
         yield f"  {office}  has not answered yet"
-    yield f"  owned by {', '.join(share(*owner) for owner in view.owners)}"
+    yield f"  owned by {', '.join(format_owner(*owner) for owner in view.owners)}"
     for licence in view.licences:
         yield f"  {_describe_licence(licence)}"
     yield from (f"  {line}" for line in _describe_other_items(view))
@@ -114,7 +116,7 @@ def _describe_other_items(view: RightView) -> Iterator[str]:
     """Yield a line for each difference in owners or classes at an office, each interest and each challenge."""
     for office, owners in view.owners_in_law:
         if owners is not None and sorted(owners) != sorted(view.owners):
-            yield f"{office}  owned in law by {', '.join(share(*owner) for owner in owners)}"
+            yield f"{office}  owned in law by {', '.join(format_owner(*owner) for owner in owners)}"
     for office, classes in view.classes:
         if classes and classes != view.nice_classes:
             yield f"{office}  keeps only classes {', '.join(map(str, classes))}"
@@ -139,7 +141,7 @@ def _describe_deposit(deposit: Deposited, on: date) -> Iterator[str]:
         yield f"{'erased' if deposit.is_erased(on) else 'to be erased'} on {deposit.erased_on}"
 
 
-def _describe_state_and_dates(entry: EntryTold, view: RightView, on: date) -> Iterator[str]:
+def _describe_state_and_dates(entry: RegisterEntryInfo, view: RightView, on: date) -> Iterator[str]:
     """Yield the right's state in one register, and the dates that its holder needs to know."""
     phase = PHASE[State(entry.state)]
     yield f"{entry.state} since {entry.since}"
@@ -152,7 +154,7 @@ def _describe_state_and_dates(entry: EntryTold, view: RightView, on: date) -> It
         yield "dealings are stopped"
 
 
-def share(party: str, numerator: int, denominator: int) -> str:
+def format_owner(party: str, numerator: int, denominator: int) -> str:
     """Format an owner's name, followed by the share unless the owner holds the whole right."""
     return party if numerator == denominator else f"{party} ({numerator}/{denominator})"
 

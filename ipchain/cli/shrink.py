@@ -13,23 +13,23 @@ from typing import Annotated, Final
 import msgspec
 from cyclopts import Parameter
 
-from ipchain.cli.deadline import Deadline, time_budget_us
+from ipchain.cli.deadline import Deadline, parse_time_budget
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, check_jobs, check_seed, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, check_jobs, check_seed, flag
 from ipchain.diagram.model import Diagram
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.explanation import explanation, explanation_of_error
+from ipchain.experiment.explanation import explain_exception, explain_violation
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.problems import ScenarioError, truncate
-from ipchain.report.folder import ready, write_whole
-from ipchain.scenario.completing.guarantees import built_in_guarantees
+from ipchain.report.folder import prepare_runs_folder, write_atomically
+from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.files import SUFFIX
-from ipchain.scenario.loader import cells_of, load
-from ipchain.scenario.parts import ledgers_of, link_guarantees
-from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, failure
-from ipchain.search.shrinking.shrink import Shrunk, shrink
+from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.parts import list_link_guarantees, split_by_ledger
+from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, run_for_failure
+from ipchain.search.shrinking.shrink import ShrunkScenario, shrink
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean, format_short_list
 
@@ -51,34 +51,36 @@ def shrink_scenario(
         Signatures, flag("--signatures", help="Unforgeable by construction (ideal), or real ones (ed25519).")
     ] = "ideal",
     folder: Annotated[Path, flag("--folder", help="Where the small scenario is kept.")] = REGRESSIONS,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Reduce a failing scenario to the smallest file that breaks the same check."""
-    budget_us = time_budget_us(time_budget)
+    budget_us = parse_time_budget(time_budget)
     check_jobs(jobs)
     check_seed(seed)
 
-    scenarios = tuple(cells_of(load(file, seed=seed)))
+    scenarios = tuple(load_all_cells(load(file, seed=seed)))
     known_checks = {
         CRASH,
         PLUGIN_CRASH,
         *(expectation.id for expectation in scenarios[0].expect),
-        *link_guarantees(scenarios[0]),
+        *list_link_guarantees(scenarios[0]),
     }
-    known_checks.update(*map(built_in_guarantees, ledgers_of(scenarios[0])))
+    known_checks.update(*map(list_built_in_guarantees, split_by_ledger(scenarios[0])))
     if check and check not in known_checks:
         hint = did_you_mean(check, known_checks) or f"checks: {format_short_list(sorted(known_checks))}"
         raise UsageError(f"{file} has no check '{truncate(check)}'; {hint}")
 
-    ready(folder, _OTHER_FOLDER_HINT)
+    prepare_runs_folder(folder, _OTHER_FOLDER_HINT)
     deadline = Deadline.after(budget_us * 9 // 10)  # the rest is for tidying and verifying the result
     stream = sys.stderr if output.json else sys.stdout
     for scenario in scenarios:
         shrunk = shrink(scenario, check, left=deadline.left_us, where=WorkerPool(jobs), signatures=signatures)
         if shrunk is not None:
-            shrunk, path = save(shrunk, folder, signatures)
+            shrunk, path = save_shrunk_scenario(shrunk, folder, signatures)
             if not output.quiet:
-                print(describe(shrunk, path, _build_diagram(path, shrunk.check, signatures)), file=stream)
+                print(
+                    describe_shrunk_scenario(shrunk, path, _build_diagram(path, shrunk.check, signatures)), file=stream
+                )
             if output.json:
                 document = {
                     "file": str(path),
@@ -100,7 +102,7 @@ def shrink_scenario(
     return Exit.NOT_TESTED
 
 
-def save(shrunk: Shrunk, folder: Path, signatures: Signatures) -> tuple[Shrunk, Path]:
+def save_shrunk_scenario(shrunk: ShrunkScenario, folder: Path, signatures: Signatures) -> tuple[ShrunkScenario, Path]:
     """Save the scenario, or reuse a file with the same failure. Return it with the file's observation, and its path.
 
     An existing file that passes is the regression test of a fixed bug. It stays, and the new file gets a longer name.
@@ -114,8 +116,8 @@ def save(shrunk: Shrunk, folder: Path, signatures: Signatures) -> tuple[Shrunk, 
     # Only a damaged copy of this file can have the longer name, so it may be overwritten.
     path = long_path if short_path.exists() else short_path
     for name, raw in shrunk.inputs:
-        write_whole(folder / name, raw, _OTHER_FOLDER_HINT)
-    write_whole(path, shrunk.text(str(path)), _OTHER_FOLDER_HINT)
+        write_atomically(folder / name, raw, _OTHER_FOLDER_HINT)
+    write_atomically(path, shrunk.text(str(path)), _OTHER_FOLDER_HINT)
     # The file's name is the network's name, and so changes the digests that an observation may quote.
     return replace(shrunk, observed=_observe_failure(path, shrunk.check, signatures) or shrunk.observed), path
 
@@ -123,7 +125,7 @@ def save(shrunk: Shrunk, folder: Path, signatures: Signatures) -> tuple[Shrunk, 
 def _observe_failure(path: Path, check: str, signatures: Signatures) -> str:
     """Run the file and return how it fails the check; empty if it does not."""
     try:
-        result = failure(load(path), check, signatures)
+        result = run_for_failure(load(path), check, signatures)
     except ScenarioError:
         return ""
     return result.observed if result is not None and result.check == check else ""
@@ -131,11 +133,11 @@ def _observe_failure(path: Path, check: str, signatures: Signatures) -> str:
 
 def _build_diagram(path: Path, check: str, signatures: Signatures) -> Diagram | None:
     if check in {CRASH, PLUGIN_CRASH}:
-        return explanation_of_error(load(path), signatures, check)
-    return explanation(run_through(load(path), signatures=signatures), check)
+        return explain_exception(load(path), signatures, check)
+    return explain_violation(run_through(load(path), signatures=signatures), check)
 
 
-def describe(shrunk: Shrunk, path: Path, diagram: Diagram | None = None) -> str:
+def describe_shrunk_scenario(shrunk: ShrunkScenario, path: Path, diagram: Diagram | None = None) -> str:
     """Describe the result, with its diagram and the command that reproduces it."""
     timeout_note = "" if shrunk.is_whole else ", then the time was over"
     code_flag = " --allow-code" * any(name.endswith(".py") for name, _ in shrunk.inputs)

@@ -7,15 +7,21 @@ from typing import Annotated
 import msgspec
 
 from ipchain.checkers.verdict import Finding
-from ipchain.cli.exit_codes import Exit, strongest
+from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
 from ipchain.experiment.validation.rows import Measurement, Rerun
 from ipchain.problems import truncate
 from ipchain.report.document.terminal import Terminal
-from ipchain.report.validation import as_values, begun, conclusion, done, lines_while_it_runs
+from ipchain.report.validation import (
+    build_validation_progress,
+    convert_reruns_to_json,
+    format_measurement_heading,
+    format_measurement_result,
+    format_validation_conclusion,
+)
 
 _EXIT_CODES = {
     Finding.HOLDS: Exit.HELD,
@@ -30,7 +36,7 @@ def validate(
     quick: Annotated[
         bool, flag("--quick", help="A slice of a minute: fewer rows and repetitions, same bounds.")
     ] = False,
-    output: Output = PLAIN,
+    output: Output = DEFAULT_OUTPUT,
 ) -> Exit:
     """Repeat published measurements with our protocols and compare. Takes minutes; about one with --quick."""
     measurements = _select_measurements(only)
@@ -38,20 +44,20 @@ def validate(
     reruns: list[Rerun] = []
     for measurement in measurements:
         if not (output.json or output.quiet):
-            terminal.draw(begun(measurement))
+            terminal.draw(format_measurement_heading(measurement))
         started_ns = monotonic_ns()
-        on_progress = lines_while_it_runs(sys.stderr if output.json else sys.stdout, measurement)
+        on_progress = build_validation_progress(sys.stderr if output.json else sys.stdout, measurement)
         result = rerun(
             measurement, "quick" if quick else "whole", (lambda _progress: None) if output.quiet else on_progress
         )
         reruns.append(result)
         if not output.json and (result.finding is not Finding.HOLDS or not output.quiet):
-            terminal.draw(done(result, (monotonic_ns() - started_ns) // 1000))
+            terminal.draw(format_measurement_result(result, (monotonic_ns() - started_ns) // 1000))
     if output.json:
-        print_json(msgspec.json.encode(as_values(reruns)))
+        print_json(msgspec.json.encode(convert_reruns_to_json(reruns)))
     elif not output.quiet:
-        terminal.draw([conclusion(reruns)])
-    return strongest(_EXIT_CODES[result.finding] for result in reruns)
+        terminal.draw([format_validation_conclusion(reruns)])
+    return pick_most_severe(_EXIT_CODES[result.finding] for result in reruns)
 
 
 def _select_measurements(only: str) -> tuple[Measurement, ...]:

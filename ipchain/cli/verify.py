@@ -9,9 +9,9 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Json, flag
-from ipchain.report.verification import Verdict, bytes_of, verify_certificate
-from ipchain.sentences.catalogue import ENGLISH, language_of
-from ipchain.sentences.visible_text import as_json
+from ipchain.report.verification import Verdict, read_limited_bytes, verify_certificate
+from ipchain.sentences.catalogue import ENGLISH, parse_language
+from ipchain.sentences.visible_text import encode_json_file
 
 EXITS: Final[Mapping[Verdict, Exit]] = {
     "genuine": Exit.HELD,
@@ -35,10 +35,10 @@ def verify(
     json: Json = False,
 ) -> Exit:
     """Check a certificate against a consortium's keys, and say what it proves."""
-    language = language_of(lang)
-    verification = verify_certificate(bytes_of(file), None if keys is None else bytes_of(keys))
+    language = parse_language(lang)
+    verification = verify_certificate(read_limited_bytes(file), None if keys is None else read_limited_bytes(keys))
     if json:
-        print_json(as_json(verification.as_json(language)))
+        print_json(encode_json_file(verification.as_json(language)))
     else:
         print(verification.text(language))
     return EXITS[verification.verdict]

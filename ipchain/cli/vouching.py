@@ -18,19 +18,19 @@ from ipchain.cli.running_office import (
     Data,
     Folder,
     Running,
-    answered,
     check_office,
     connect_when_ready,
-    data_of,
+    resolve_data_folder,
+    run_exchange,
 )
 from ipchain.cli.scenarios import write_files
 from ipchain.cli.verify import EXITS
 from ipchain.errors import ComputerError, UsageError
-from ipchain.interop.certificate_file import NotRead, certificate_text, read_certificate
+from ipchain.interop.certificate_file import NotRead, format_certificate, read_certificate
 from ipchain.interop.consortium_keys import SUFFIX, read_keys
-from ipchain.node.certifying import with_voucher_of
+from ipchain.node.certifying import add_member_voucher
 from ipchain.node.control_client import ControlClient
-from ipchain.report.verification import bytes_of, fingerprint_of, verify_certificate
+from ipchain.report.verification import compute_keys_fingerprint, read_limited_bytes, verify_certificate
 from ipchain.sentences.visible_text import escape_controls
 
 
@@ -43,23 +43,23 @@ def vouch(
     data: Data = None,
 ) -> Exit:
     """Confirm that the entry of a certificate took effect. Exit code 3 while further members must do so."""
-    content = bytes_of(file)
+    content = read_limited_bytes(file)
     try:
         certificate = read_certificate(content)
     except NotRead:
         raise UsageError(verify_certificate(content, None).headline) from None
 
     async def exchange() -> Exit:
-        async with _connect_to_office(office, data_of(office, folder, data)) as client:
+        async with _connect_to_office(office, resolve_data_folder(office, folder, data)) as client:
             keys_file = await client.keys_file()
-            text = certificate_text(await with_voucher_of(client, certificate, read_keys(keys_file)))
+            text = format_certificate(await add_member_voucher(client, certificate, read_keys(keys_file)))
         write_files({file: text}, force=True)
         verification = verify_certificate(text, keys_file)
         print(escape_controls(f"added the voucher of {office} to {file}"))
         print(verification.headline)
         return EXITS[verification.verdict]
 
-    return answered(office, exchange())
+    return run_exchange(office, exchange())
 
 
 def keys(
@@ -74,16 +74,16 @@ def keys(
     """Write the members and public keys that a running office knows, for 'ipchain verify'."""
 
     async def exchange() -> Exit:
-        async with _connect_to_office(office, data_of(office, folder, data)) as client:
+        async with _connect_to_office(office, resolve_data_folder(office, folder, data)) as client:
             text = await client.keys_file()
         consortium_keys = read_keys(text)
         path = out or Path(consortium_keys.network + SUFFIX)
         write_files({path: text}, force=force)
-        fingerprint = fingerprint_of(consortium_keys)
+        fingerprint = compute_keys_fingerprint(consortium_keys)
         print(escape_controls(f"made {path}, as of block {consortium_keys.height}; its fingerprint is {fingerprint}"))
         return Exit.HELD
 
-    return answered(office, exchange())
+    return run_exchange(office, exchange())
 
 
 @asynccontextmanager

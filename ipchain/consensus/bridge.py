@@ -31,7 +31,7 @@ from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.plugins.child import CHILDREN, Child, ChildFailed, ReplicaFailed, checksums, resolved
+from ipchain.plugins.child import CHILDREN, Child, ChildFailed, ReplicaFailed, compute_checksums, resolve_command
 from ipchain.plugins.mistakes import BrokenProgram, PluginError
 from ipchain.trace.events import CopyConfirmed
 
@@ -178,11 +178,11 @@ class Bridge:
         return self._last.accepts and not self._is_pacing
 
     def _connect(self) -> Child:
-        command, children = resolved(self.command), CHILDREN.get()
+        command, children = resolve_command(self.command), CHILDREN.get()
         self._child = children.get(command)
         if self._child is None or not self._child.is_usable:
             # The permission to run, and the run's record, are for the program that was found at loading.
-            if checksums(command) != self.settings.plugin.description.programs:
+            if compute_checksums(command) != self.settings.plugin.description.programs:
                 raise ChildFailed("is not the one that the plugin's class had as 'command' when it was loaded")
             self._child = children[command] = Child(command)
             self._ask({"do": "hello", "version": _VERSION})

@@ -27,7 +27,7 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.names import Digest, Height, OfficeId
-from ipchain.plugins.plugin import Plugin, catalogue
+from ipchain.plugins.plugin import Plugin, build_catalogue
 
 Settings = (
     RaftSettings
@@ -47,7 +47,7 @@ def _described(plugin: Plugin) -> Model:
     return replace(MODELS[plugin.description.variant_of], name=plugin.name)
 
 
-MODELS: Final[Mapping[str, Model]] = catalogue(
+MODELS: Final[Mapping[str, Model]] = build_catalogue(
     "protocol", {model.name: model for model in (RAFT, PBFT, HOTSTUFF, TENDERMINT, AUTHORITY, HUB)}, _described
 )
 

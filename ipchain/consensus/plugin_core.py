@@ -32,7 +32,7 @@ from ipchain.consensus.core import (
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.plugins.mistakes import PluginError, call_plugin, make_plugin_error, raised
+from ipchain.plugins.mistakes import PluginError, call_plugin, make_plugin_error, wrap_plugin_exception
 from ipchain.plugins.plugin import Plugin
 from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
 from ipchain.trace.events import KINDS, ROUNDS_RESTART
@@ -242,7 +242,7 @@ class PluginCore:
         except (MemoryError, PluginError):
             raise
         except (Exception, SystemExit) as error:
-            raise raised(self._name, error) from error
+            raise wrap_plugin_exception(self._name, error) from error
         return effects if self._package else self._with_leadership(effects)
 
     def _vote_in(self, message: object, effects: Sequence[Effect]) -> Sequence[Effect]:

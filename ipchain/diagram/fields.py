@@ -28,7 +28,7 @@ OuterFields = Mapping[str, object]
 """The integer and bytes fields of the enclosing structs, by name."""
 
 
-def fields_of(struct: Struct) -> Iterator[tuple[str, Any]]:
+def iter_fields(struct: Struct) -> Iterator[tuple[str, Any]]:
     """Yield the name and value of each field."""
     return ((name, getattr(struct, name)) for name in struct.__struct_fields__)
 
@@ -40,7 +40,7 @@ def is_signature(value: object) -> bool:
     return isinstance(value, bytes) and len(value) == SIGNATURE_BYTES
 
 
-def own_words(message: Struct) -> str:
+def get_opaque_description(message: Struct) -> str:
     """Return the description (`says`) of a message whose `data` is opaque bytes; empty for any other message."""
     is_opaque = isinstance(getattr(message, "data", None), bytes)
     if not is_opaque:
@@ -48,7 +48,7 @@ def own_words(message: Struct) -> str:
     return truncate(str(getattr(message, "says", "")).strip(), _MAX_DESCRIPTION_LENGTH)
 
 
-class Writer:
+class MessageFormatter:
     """Formats the values of one diagram. Different digests with the same first digits get different names."""
 
     def __init__(self, offices: Collection[str]) -> None:
@@ -57,7 +57,7 @@ class Writer:
 
     def message(self, message: Struct, sender: str = "") -> str:
         """Format a message's kind and fields, omitting a field that names the sender as the signer."""
-        if description := own_words(message):
+        if description := get_opaque_description(message):
             return description
         hidden_field = self._find_signer_field(message) if self.signer(message) == sender else ""
         return f"{type(message).__name__} {self._format_fields(message, {}, 0, hidden_field)}".rstrip()
@@ -111,9 +111,9 @@ class Writer:
         """Return the name of the field that holds the signer; empty if the value is not a signed struct."""
         if not isinstance(struct, Struct):
             return ""
-        if not any(is_signature(value) for _, value in fields_of(struct)):
+        if not any(is_signature(value) for _, value in iter_fields(struct)):
             return ""
-        office_fields = [name for name, value in fields_of(struct) if self._is_office(value)]
+        office_fields = [name for name, value in iter_fields(struct) if self._is_office(value)]
         if len(office_fields) == 1:
             return office_fields[0]
         return next((name for name in office_fields if name in _SIGNER_FIELDS), "")
@@ -121,7 +121,7 @@ class Writer:
     def _format_fields(self, struct: Struct, outer: OuterFields, depth: int, hidden_field: str = "") -> str:
         fields = {
             name: value
-            for name, value in fields_of(struct)
+            for name, value in iter_fields(struct)
             if name not in {hidden_field, "signatures"} and not is_signature(value)
         }
         scalars = {name: value for name, value in fields.items() if isinstance(value, int | bytes)}

@@ -26,7 +26,7 @@ from ipchain.trace import (
     VoteCast,
 )
 
-MOST_KEPT: Final = 60_000
+MAX_RECORDED: Final = 60_000
 """The most deliveries and events that are kept before each moment."""
 
 
@@ -84,14 +84,14 @@ class DiagramEvent:
 _NO_STEP: Final = Step(0, 0)
 
 
-def body_of(message: Message) -> Struct:
+def unwrap_message(message: Message) -> Struct:
     """Return a plugin's own message without the struct that carries it; any other message as it is."""
     body = getattr(message, "body", None)
     return body if message.__struct_fields__ == ("body",) and isinstance(body, Struct) else message
 
 
 class Recording:
-    """The record of one ledger, to which its hosts report. `lies` is the list that `recorded_lies` fills."""
+    """The record of one ledger, to which its hosts report. `lies` is the list that `record_lies` fills."""
 
     def __init__(self, lies: list[Lie] | None = None, moments: Iterable[Micros] = ()) -> None:
         self.copies_sent = 0
@@ -128,7 +128,7 @@ class Recording:
         if copy := self._take_in_flight(sender, receiver, message):
             copy.read, step.cause = step, copy
 
-    def loses(self, sender: OfficeId, receiver: OfficeId, message: Message) -> None:
+    def record_loss(self, sender: OfficeId, receiver: OfficeId, message: Message) -> None:
         """Record that a message in flight is dropped."""
         if copy := self._take_in_flight(sender, receiver, message):
             copy.is_lost = True
@@ -172,7 +172,7 @@ class Recording:
         self._position += 1
         self._add(DiagramEvent(self._position, now, office, event, step))
 
-    def ends_with(self, error: str) -> DiagramEvent:
+    def record_error(self, error: str) -> DiagramEvent:
         """Record that the latest input raised an error."""
         office, step = max(self._steps.items(), key=lambda item: item[1].place)
         self._position += 1
@@ -214,7 +214,7 @@ class Recording:
             self._size = 0
         self._latest.append(entry)
         self._size += len(entry.copies) if isinstance(entry, Send) else 1
-        while self._size > MOST_KEPT:
+        while self._size > MAX_RECORDED:
             self.is_whole = False
             dropped = self._latest.popleft()
             self._size -= len(dropped.copies) if isinstance(dropped, Send) else 1

@@ -12,8 +12,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.adversary.message_parts import walk
-from ipchain.diagram.fields import DIGEST_BYTES, fields_of
-from ipchain.diagram.recording import DiagramEvent, Send, Step, body_of
+from ipchain.diagram.fields import DIGEST_BYTES, iter_fields
+from ipchain.diagram.recording import DiagramEvent, Send, Step, unwrap_message
 from ipchain.ledger.block import Batch
 from ipchain.names import Height
 from ipchain.office.messages import Relay
@@ -52,22 +52,22 @@ class Rank(IntEnum):
 
 def find_round(send: Send) -> int | None:
     """Return the round, view, term or ballot that a message names, if any."""
-    fields = fields_of(body_of(send.message))
+    fields = iter_fields(unwrap_message(send.message))
     return next((value for name, value in fields if name in _ROUND_FIELDS and type(value) is int), None)
 
 
 def find_named_heights(send: Send) -> set[int]:
     """Return the heights in a message's fields; failing that, those in its header, if it carries a batch."""
-    body = body_of(send.message)
+    body = unwrap_message(send.message)
     if heights := _collect_height_fields([body]):
         return heights
-    parts = [value for _, value in fields_of(body) if isinstance(value, Struct)]
+    parts = [value for _, value in iter_fields(body) if isinstance(value, Struct)]
     carries_batch = any(isinstance(part, Batch) for part in parts)
     return _collect_height_fields(parts) if carries_batch else set()
 
 
 def _collect_height_fields(structs: Sequence[Struct]) -> set[int]:
-    fields = chain.from_iterable(map(fields_of, structs))
+    fields = chain.from_iterable(map(iter_fields, structs))
     return {value for name, value in fields if name in _HEIGHT_FIELDS and type(value) is int}
 
 

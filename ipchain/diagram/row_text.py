@@ -7,9 +7,9 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.adversary.lies import Lie, changes
+from ipchain.adversary.lies import Lie, diff_messages
 from ipchain.adversary.message_parts import walk
-from ipchain.diagram.fields import DIGEST_BYTES, Writer, fields_of, is_signature, own_words
+from ipchain.diagram.fields import DIGEST_BYTES, MessageFormatter, get_opaque_description, is_signature, iter_fields
 from ipchain.diagram.model import (
     ACTS,
     DOWN,
@@ -22,9 +22,9 @@ from ipchain.diagram.model import (
     Tone,
     diagram_sentence,
 )
-from ipchain.diagram.recording import Copy, DiagramEvent, Recording, Send, Step, body_of
+from ipchain.diagram.recording import Copy, DiagramEvent, Recording, Send, Step, unwrap_message
 from ipchain.diagram.relevance import Rank
-from ipchain.diagram.selection import Chosen, Selection
+from ipchain.diagram.selection import SelectedEntry, Selection
 from ipchain.encoding import encode
 from ipchain.names import Micros, OfficeId
 from ipchain.problems import truncate
@@ -105,7 +105,7 @@ class RowWriter:
         self, recording: Recording, selection: Selection, offices: Sequence[OfficeId], *, has_clock: bool
     ) -> None:
         self._selection = selection
-        self._formatter = Writer(frozenset(offices))
+        self._formatter = MessageFormatter(frozenset(offices))
         sends = [entry for entry in recording.entries if isinstance(entry, Send)]
 
         delays = sorted(copy.read.at_us - send.at_us for send in sends for copy in send.copies if copy.read)
@@ -143,9 +143,9 @@ class RowWriter:
             row.tone = "fault"
         return row
 
-    def _write_message_rows(self, chosen: Chosen, send: Send) -> Iterator[DraftRow]:
+    def _write_message_rows(self, chosen: SelectedEntry, send: Send) -> Iterator[DraftRow]:
         """Yield the row of a message, and one more for each copy that is read late."""
-        text = truncate(self._formatter.message(body_of(send.message), send.office), _MAX_TEXT_LENGTH)
+        text = truncate(self._formatter.message(unwrap_message(send.message), send.office), _MAX_TEXT_LENGTH)
         row = DraftRow(send.place, send.at_us, chosen.rank, {}, text, senders=[send.office], copies=list(chosen.copies))
 
         refusers_by_reason: dict[str, list[OfficeId]] = {}
@@ -184,7 +184,7 @@ class RowWriter:
         return is_slow and bisect(places, copy.send.place) < bisect(places, read.place)
 
     def _walk_signed_parts(self, message: Struct) -> Iterator[Struct]:
-        return (part for _, part in walk(body_of(message)) if self._formatter.signer(part))
+        return (part for _, part in walk(unwrap_message(message)) if self._formatter.signer(part))
 
     def _index_genuine_parts(self, sends: Sequence[Send]) -> dict[bytes, set[type]]:
         """Map the bytes of each signed part that its signer sent to the types as which it was sent.
@@ -204,7 +204,7 @@ class RowWriter:
         if lie.truth is None:
             return diagram_sentence("lie-added", office=send.office, how=lie.how)
 
-        all_changes = list(changes(body_of(lie.truth), body_of(lie.told)))
+        all_changes = list(diff_messages(unwrap_message(lie.truth), unwrap_message(lie.told)))
         # A Byzantine office signs again what it has changed, which is not worth a remark.
         content_changes = [(path, old, new) for path, old, new in all_changes if not is_signature(new)]
         descriptions = [self._describe_change(*change) for change in content_changes or all_changes]
@@ -246,7 +246,7 @@ class RowWriter:
         )
 
     def _describe_event(self, event: Event) -> str:
-        facts = {name: self._format_event_field(value) for name, value in fields_of(event)}
+        facts = {name: self._format_event_field(value) for name, value in iter_fields(event)}
         match event:
             case BlockCommitted():
                 return diagram_sentence("commits-certified" if event.certified_by else "commits", **facts)
@@ -281,5 +281,5 @@ def _describe_violation(event: DiagramEvent, key: str) -> str:
     if event.step.cause is None or isinstance(event.what, OfficeStarted | LedgerShown):
         return diagram_sentence(key)
     send = event.step.cause.send
-    kind = own_words(body_of(send.message)).partition(" ")[0] or type(send.message).__name__
+    kind = get_opaque_description(unwrap_message(send.message)).partition(" ")[0] or type(send.message).__name__
     return diagram_sentence(f"{key}-after", kind=kind, sender=send.office)

@@ -32,16 +32,16 @@ from ipchain.trace import (
     OfficeStopped,
 )
 
-MOST_LINES: Final = 64
+MAX_LINES: Final = 64
 """The most lines of text that the rows may take, at `DraftRow.height` each."""
 
-MOST_LANES: Final = 10
+MAX_LANES: Final = 10
 
 _MAX_LINES_WITH_ASIDES: Final = 32
 _OTHER_OFFICES_LANE: Final = "..."
 
 
-def diagram_of(
+def build_diagram(
     recording: Recording, selection: Selection, offices: Sequence[OfficeId], check: str, title: str, *, has_clock: bool
 ) -> Diagram:
     """Build the diagram of a selection.
@@ -68,14 +68,14 @@ def diagram_of(
     rows = [_build_row(draft, lanes, starts_and_stops, has_others=has_others, has_clock=has_clock) for draft in drafts]
     return Diagram(
         check=check,
-        title=stored(title),
+        title=localize_printable(title),
         lanes=(*lanes, _OTHER_OFFICES_LANE) if has_others else tuple(lanes),
         rows=tuple(rows),
-        notes=tuple(map(stored, notes)),
+        notes=tuple(map(localize_printable, notes)),
     )
 
 
-def stored(sentence: str) -> LocalizedText:
+def localize_printable(sentence: str) -> LocalizedText:
     """Return a sentence or a plain text in every language, safe to print."""
     return in_every_language(lambda language: printable(translate(sentence, language)))
 
@@ -84,7 +84,7 @@ def _fit_on_two_screens(drafts: list[DraftRow], recording: Recording) -> tuple[l
     """Return the rows that fit, and the notes that tell the reader what was omitted."""
     if sum(draft.height for draft in drafts) > _MAX_LINES_WITH_ASIDES:
         drafts = [draft for draft in drafts if draft.rank < Rank.ASIDE]
-    if sum(draft.height for draft in drafts) > MOST_LINES:
+    if sum(draft.height for draft in drafts) > MAX_LINES:
         drafts = _merge_equal_messages(drafts)
     fitting = _keep_most_important(drafts)
 
@@ -130,7 +130,7 @@ def _keep_most_important(drafts: Sequence[DraftRow]) -> list[DraftRow]:
 
     by_importance = sorted(range(len(drafts)), key=rate_importance)
     running_heights = accumulate(drafts[index].height for index in by_importance)
-    fitting_count = sum(height <= MOST_LINES for height in running_heights)
+    fitting_count = sum(height <= MAX_LINES for height in running_heights)
     return [drafts[index] for index in sorted(by_importance[:fitting_count])]
 
 
@@ -138,7 +138,7 @@ def _choose_lanes(
     drafts: Sequence[DraftRow], offices: Sequence[OfficeId], waiting: Sequence[OfficeId]
 ) -> list[OfficeId]:
     """Return the offices that get a lane. Of many: those that broke the rule, lied or wait, and then the busiest."""
-    if len(offices) <= MOST_LANES:
+    if len(offices) <= MAX_LANES:
         return list(offices)
 
     activity: Counter[OfficeId] = Counter()
@@ -149,7 +149,7 @@ def _choose_lanes(
         if draft.tone in {"violation", "lie"}:
             involved.update(actors)
 
-    with_lane = sorted(offices, key=lambda office: (office not in involved, -activity[office]))[: MOST_LANES - 1]
+    with_lane = sorted(offices, key=lambda office: (office not in involved, -activity[office]))[: MAX_LANES - 1]
     return [office for office in offices if office in with_lane]
 
 
@@ -177,9 +177,9 @@ def _build_row(
     lost_links = sorted({f"{copy.send.office}>{copy.receiver}" for copy in draft.copies if copy.is_lost})
     are_marks_ambiguous = len(draft.senders) > 1 or has_others
     if lost_links and are_marks_ambiguous:
-        ellipsis = " ..." if len(lost_links) > MOST_LANES else ""
-        pairs = " ".join(lost_links[:MOST_LANES]) + ellipsis
+        ellipsis = " ..." if len(lost_links) > MAX_LANES else ""
+        pairs = " ".join(lost_links[:MAX_LANES]) + ellipsis
         remarks.append(diagram_sentence("lost-between", count=len(lost_links), pairs=pairs))
 
     at_us = draft.at_us if has_clock else None
-    return Row(at_us, "".join(marks), stored(text), tuple(map(stored, remarks)), draft.tone)
+    return Row(at_us, "".join(marks), localize_printable(text), tuple(map(localize_printable, remarks)), draft.tone)

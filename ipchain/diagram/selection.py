@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from ipchain.adversary.forger import batch_of
+from ipchain.adversary.forger import find_claimed_batch
 from ipchain.diagram.fields import NIL
 from ipchain.diagram.recording import Copy, DiagramEvent, Send, Step
 from ipchain.diagram.relevance import HeightAtStake, Rank, find_named_heights, find_round
@@ -40,7 +40,7 @@ _MessageKey = tuple[OfficeId, type, bytes]
 
 
 @dataclass(slots=True, eq=False)
-class Chosen:
+class SelectedEntry:
     """An entry of the recording that gets a row. For a message, `copies` are the deliveries to draw."""
 
     entry: Send | DiagramEvent
@@ -52,14 +52,14 @@ class Chosen:
 class Selection:
     """The selected entries, the violation's causal past (`last`), and the height at stake if it is known."""
 
-    chosen: list[Chosen]
+    chosen: list[SelectedEntry]
     last: CausalPast
     height: Height | None
     waiting: tuple[OfficeId, ...] = ()
     """In a standstill, the offices that lack the block at `height`."""
 
 
-def leading_to(entries: Entries, violation: Sequence[DiagramEvent]) -> Selection:
+def select_causes(entries: Entries, violation: Sequence[DiagramEvent]) -> Selection:
     """Select what the events of a violation depend on. If all are one office's, its own messages rank first."""
     stale_reads = [event.what for event in violation if isinstance(event.what, CopyConfirmed)]
     violation = [*_find_first_missed_commit(entries, stale_reads), *violation]
@@ -89,7 +89,7 @@ def leading_to(entries: Entries, violation: Sequence[DiagramEvent]) -> Selection
         reading_steps = [copy.read for copy in entry.copies if copy.read and _is_read_in(copy, past)]
         return stake.rank_message(entry, reading_steps)
 
-    def select_for(stake: HeightAtStake) -> list[Chosen]:
+    def select_for(stake: HeightAtStake) -> list[SelectedEntry]:
         counted_votes = {send for event in violation for send in _find_counted_votes(entries, event, stake)}
         selected = []
         for entry in entries:
@@ -111,7 +111,7 @@ def leading_to(entries: Entries, violation: Sequence[DiagramEvent]) -> Selection
     return Selection(_drop_repeats(_drop_ineffective_forgeries(selected), past), past, height)
 
 
-def standing_still(entries: Entries, offices: Sequence[OfficeId]) -> Selection:
+def select_standstill(entries: Entries, offices: Sequence[OfficeId]) -> Selection:
     """Select what explains a standstill: all that concerns the next block of the shortest ledger of these offices.
 
     A standstill has no cause to follow. Of the waiting offices' other messages, the last of each kind is kept.
@@ -147,7 +147,7 @@ def standing_still(entries: Entries, offices: Sequence[OfficeId]) -> Selection:
     return Selection(_drop_repeats(_drop_ineffective_forgeries(selected), past), past, height, waiting)
 
 
-def whole_story(entries: Entries, *, is_broken: bool) -> Selection:
+def select_all_steps(entries: Entries, *, is_broken: bool) -> Selection:
     """Select every step of a minimal counterexample. If it `is_broken`, its last step is the violation."""
     last_step = entries[-1].step
     last_events = [entry for entry in entries if isinstance(entry, DiagramEvent) and entry.step is last_step]
@@ -163,8 +163,8 @@ def whole_story(entries: Entries, *, is_broken: bool) -> Selection:
     return Selection(selected, _include_everything(entries), None)
 
 
-def _choose(entry: Send | DiagramEvent, rank: Rank) -> Chosen:
-    return Chosen(entry, rank, list(entry.copies) if isinstance(entry, Send) else [])
+def _choose(entry: Send | DiagramEvent, rank: Rank) -> SelectedEntry:
+    return SelectedEntry(entry, rank, list(entry.copies) if isinstance(entry, Send) else [])
 
 
 def _include_everything(entries: Entries) -> CausalPast:
@@ -230,7 +230,9 @@ def _find_counted_votes(entries: Entries, event: DiagramEvent, stake: HeightAtSt
     return votes.values()
 
 
-def _drop_idle_rounds(selected: list[Chosen], violation: Sequence[DiagramEvent], stake: HeightAtStake) -> list[Chosen]:
+def _drop_idle_rounds(
+    selected: list[SelectedEntry], violation: Sequence[DiagramEvent], stake: HeightAtStake
+) -> list[SelectedEntry]:
     """Drop the rounds before those of the violation, unless one had a value that may bind the violating offices.
 
     Such a value was committed, or one of these offices sent it or stored its batch. A message also stays if they read
@@ -259,13 +261,13 @@ def _drop_idle_rounds(selected: list[Chosen], violation: Sequence[DiagramEvent],
             return False
         return any(step.place >= round_entered_at for step in list_reading_steps(send))
 
-    earlier_rounds: dict[int, list[tuple[Chosen, Send]]] = {}
+    earlier_rounds: dict[int, list[tuple[SelectedEntry, Send]]] = {}
     for chosen, send in messages:
         round_number = find_round(send)
         if round_number is not None and round_number < first_round:
             earlier_rounds.setdefault(round_number, []).append((chosen, send))
 
-    idle: set[Chosen] = set()
+    idle: set[SelectedEntry] = set()
     for round_messages in earlier_rounds.values():
         if any(may_bind(send) for _, send in round_messages):
             continue
@@ -291,7 +293,7 @@ def _find_round_of_event(event: DiagramEvent) -> int:
     return find_round(event.step.cause.send) or 0
 
 
-def _focus_on(selected: Sequence[Chosen], offices: Collection[OfficeId | None]) -> None:
+def _focus_on(selected: Sequence[SelectedEntry], offices: Collection[OfficeId | None]) -> None:
     """Demote to an aside whatever these offices took no part in, unless it is a direct cause."""
     for chosen in selected:
         entry = chosen.entry
@@ -343,17 +345,17 @@ def _follow_direct_causes(step: Step) -> Iterator[Copy]:
         step = step.cause.send.step
 
 
-def _drop_ineffective_forgeries(selected: Sequence[Chosen]) -> list[Chosen]:
+def _drop_ineffective_forgeries(selected: Sequence[SelectedEntry]) -> list[SelectedEntry]:
     """Of the forged proposals that one step sends, keep those that had an effect; if none had, keep the first."""
-    forgeries_by_step: dict[tuple[Step, type], dict[Chosen, bytes]] = {}
+    forgeries_by_step: dict[tuple[Step, type], dict[SelectedEntry, bytes]] = {}
     for chosen in selected:
         send = chosen.entry
         if not isinstance(send, Send) or send.lie is None:
             continue
-        if send.lie.told and batch_of(send.message):
+        if send.lie.told and find_claimed_batch(send.message):
             forgeries_by_step.setdefault((send.step, type(send.message)), {})[chosen] = encode(send.message)
 
-    ineffective: set[Chosen] = set()
+    ineffective: set[SelectedEntry] = set()
     for forgeries in forgeries_by_step.values():
         to_keep = [encoded for chosen, encoded in forgeries.items() if chosen.rank <= Rank.CAUSE]
         if not to_keep:
@@ -362,10 +364,10 @@ def _drop_ineffective_forgeries(selected: Sequence[Chosen]) -> list[Chosen]:
     return [chosen for chosen in selected if chosen not in ineffective]
 
 
-def _drop_repeats(selected: Sequence[Chosen], past: CausalPast) -> list[Chosen]:
+def _drop_repeats(selected: Sequence[SelectedEntry], past: CausalPast) -> list[SelectedEntry]:
     """Merge the equal messages of one step. Keep a later repeat only for receivers to which it is new since a start."""
-    remaining: list[Chosen] = []
-    latest_rows: dict[_MessageKey, Chosen] = {}
+    remaining: list[SelectedEntry] = []
+    latest_rows: dict[_MessageKey, SelectedEntry] = {}
     was_read_by_office: dict[OfficeId | None, dict[_MessageKey, bool]] = {}
     for chosen in selected:
         entry = chosen.entry

@@ -8,7 +8,7 @@ from typing import Final
 
 from ipchain.trace import EntryExecuted, Event, PacketHeld, PacketSent, PacketSettled, PacketTaken, ProofRefused
 
-AT_THE_BORDER: Final = frozenset({"send", "take", "settle", "open", "release"})
+CROSS_LEDGER_VERBS: Final = frozenset({"send", "take", "settle", "open", "release"})
 """The verbs of the entries that are followed by a border event of their own."""
 
 
@@ -25,9 +25,9 @@ class BlockOrder:
         """
         waiting = self._waiting
         if type(event) is EntryExecuted:
-            if event.verb not in AT_THE_BORDER and not waiting:
+            if event.verb not in CROSS_LEDGER_VERBS and not waiting:
                 return [event]
-            if event.verb not in AT_THE_BORDER or event.outcome not in {"refused", "repeated"}:
+            if event.verb not in CROSS_LEDGER_VERBS or event.outcome not in {"refused", "repeated"}:
                 waiting.append(event)
             return []
 
@@ -38,6 +38,6 @@ class BlockOrder:
             and event.entry == waiting[0].entry
         ):
             del waiting[0]
-            while waiting and waiting[0].verb not in AT_THE_BORDER:
+            while waiting and waiting[0].verb not in CROSS_LEDGER_VERBS:
                 ready.append(waiting.pop(0))
         return ready

@@ -19,8 +19,8 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import Micros, OfficeId
 from ipchain.rights import actions
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import link_to, local_part, offices_abroad
-from ipchain.scenario.sections.ledgers import link_between
+from ipchain.scenario.parts import extract_local_step, find_link_to_office, list_offices_abroad
+from ipchain.scenario.sections.ledgers import find_link_between
 from ipchain.scenario.sections.steps import Extend, License, Move, Propose, Recognise, Step
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.trace import (
@@ -73,13 +73,13 @@ class CrossingSteps:
         self._report_milestone = report_milestone
         self._steps_by_id = {step.id: step for step in scenario.steps}
 
-        crossing_steps = [step for step in scenario.steps if offices_abroad(step, scenario)]
-        self.steps = tuple(step for step in crossing_steps if local_part(step, scenario) is not step)
+        crossing_steps = [step for step in scenario.steps if list_offices_abroad(step, scenario)]
+        self.steps = tuple(step for step in crossing_steps if extract_local_step(step, scenario) is not step)
         """The steps that must be started with `run`. Their own ledger runs the others."""
         self._crossings = {step.id: _Crossing(step, _list_addressed_offices(step)) for step in crossing_steps}
         self._step_of_local_part: dict[str, str] = {}
         for step in self.steps:
-            if part := local_part(step, scenario):
+            if part := extract_local_step(step, scenario):
                 self._step_of_local_part[part.id] = step.id
 
         self._licence_entries: dict[str, str] = {}
@@ -87,7 +87,7 @@ class CrossingSteps:
         self._sends = {
             f"{step.id}/to/{office}": (self._crossings[step.id], office)
             for step in crossing_steps
-            for office in offices_abroad(step, scenario)
+            for office in list_offices_abroad(step, scenario)
         }
         """The step and the addressed office of each packet, by the reference of its request."""
         self._packets: dict[str, tuple[_Crossing, OfficeId]] = {}
@@ -117,7 +117,7 @@ class CrossingSteps:
         self._record(now, Requested(step.id, True, act.at_office, step.verb, right, now))
         self._report_milestone(now, step.id, "submitted")
 
-        for office in offices_abroad(step, self._scenario):
+        for office in list_offices_abroad(step, self._scenario):
             reference = f"{step.id}/to/{office}"
             if isinstance(act, Recognise):
                 link = self._find_link_between(source.ledger, step.ledger)
@@ -160,12 +160,12 @@ class CrossingSteps:
         return self._licence_entries.get(step.id, "")
 
     def _find_link_between(self, ledger: str, peer: str) -> str:
-        link = link_between(self._scenario.links, ledger, peer)
+        link = find_link_between(self._scenario.links, ledger, peer)
         assert link is not None, (ledger, peer)
         return link.id
 
     def _find_link_to(self, ledger: str, office: OfficeId) -> str:
-        link = link_to(self._scenario, ledger, office)
+        link = find_link_to_office(self._scenario, ledger, office)
         assert link is not None, (ledger, office)
         return link.id
 
@@ -173,7 +173,7 @@ class CrossingSteps:
         if type(event) is EntryExecuted:
             owner = self._find_lock_owner(event.reference) if event.verb == "open" else None
             if owner is not None:
-                owner.open_executed(event)
+                owner.on_open_executed(event)
             elif event.office == event.signer and event.outcome != "repeated" and event.reason not in KEY_FAULTS:
                 self._on_own_entry_executed(now, event)
         elif type(event) is SharingBegan:
@@ -195,7 +195,7 @@ class CrossingSteps:
             self._licence_entries[event.reference] = event.entry
         elif event.verb == "lock":
             if owner := self._find_lock_owner(event.reference):
-                owner.lock_executed(event)
+                owner.on_lock_executed(event)
         elif event.verb in {"send", "extend"} and event.outcome == "refused" and event.reference in self._sends:
             crossing, office = self._sends[event.reference]
             self._count_answer(now, crossing, office, event.reason)
@@ -239,7 +239,7 @@ class CrossingSteps:
     def _on_local_part_decided(self, now: Micros, event: StepDecided) -> None:
         """Count the answers of the offices on the step's own ledger."""
         crossing = self._crossings[self._step_of_local_part[event.step]]
-        local_offices = crossing.asked.difference(offices_abroad(crossing.step, self._scenario))
+        local_offices = crossing.asked.difference(list_offices_abroad(crossing.step, self._scenario))
         for office in sorted(local_offices):
             is_refused = dict(event.by_office).get(office) != "accepted"
             self._count_answer(now, crossing, office, event.reason, is_refused=is_refused)
@@ -249,7 +249,7 @@ class CrossingSteps:
     ) -> None:
         """Count an office's answer, and decide the step once all have answered. A `reason` means a refusal."""
         if crossing.step not in self.steps:
-            self._drivers[crossing.step.ledger].answered_abroad(now, crossing.step.id, office, reason)
+            self._drivers[crossing.step.ledger].count_foreign_answer(now, crossing.step.id, office, reason)
             return
         if office in crossing.answers:
             return  # an office that restarts may execute a block again

@@ -13,10 +13,10 @@ from ipchain.office.footprint import PACKET_BYTES
 from ipchain.office.queries import Question
 from ipchain.office.state import Request
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import neighbours_of
+from ipchain.scenario.parts import build_neighbours
 from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
-from ipchain.scenario_driver.office_keys import simulated_network
+from ipchain.scenario_driver.office_keys import format_simulated_network
 from ipchain.trace.meter import Meter
 
 
@@ -46,7 +46,7 @@ class Offices(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class End:
+class LinkEnd:
     """One end of a link: the offices of a ledger (`world`), and their configuration of the link."""
 
     world: Offices
@@ -59,25 +59,27 @@ class End:
         if self.meter is not None:
             self.meter.add(now, office, size_bytes(message) + PACKET_BYTES + self.world.scenario.more_frame_bytes)
 
-    def free_office(self, turn: int) -> OfficeId | None:
+    def pick_free_office(self, turn: int) -> OfficeId | None:
         """Pick an office round-robin by `turn`, skipping those that cannot be queried now. None if none can."""
         offices = self.world.scenario.offices
         rotation = (offices[(turn + offset) % len(offices)].code for offset in range(len(offices)))
         return next(filter(self.world.is_free, rotation), None)
 
 
-def links_of(ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str, Verifier]) -> tuple[Link, ...]:
+def build_ledger_links(
+    ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str, Verifier]
+) -> tuple[Link, ...]:
     """Build the configuration of each link of a ledger, including what it must know about its peer.
 
     `parts` has the scenario of each ledger, and `verifiers` the verifier of its signatures.
     """
     part = parts[ledger]
-    neighbours = neighbours_of(part)
+    neighbours = build_neighbours(part)
     links = []
     for link in part.whole.links:
         if ledger not in link.between:
             continue
-        peer = parts[link.peer_of(ledger)]
+        peer = parts[link.get_peer(ledger)]
         configured_link = Link(
             id=link.id,
             here=ledger,
@@ -85,12 +87,12 @@ def links_of(ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str,
             members=_list_notaries(link, peer) or tuple(sorted(peer.governance.constitution.validators)),
             needed=partial(link.needed, peer.consensus.model),
             verifier=verifiers[peer.ledger],
-            network=simulated_network(peer),
+            network=format_simulated_network(peer),
             expires_us=link.expires_us,
             heard_within_us=link.heard_within_us,
             notaries=_list_notaries(link, part),
             hash_lock=link.proof == "hash-lock",
-            follows=link.followed_by(ledger),
+            follows=link.list_followed_decisions(ledger),
             registry=peer.registry if peer.registry in link.between else "",
             registered=tuple(office.code for office in peer.offices if office in part.offices),
             neighbours=neighbours,

@@ -6,21 +6,21 @@ One ledger sends an empty packet and the other replies, so both receive a recent
 from functools import partial
 from typing import Final
 
-from ipchain.ecosystem.ends import End
+from ipchain.ecosystem.ends import LinkEnd
 from ipchain.interop.packets import Send
 from ipchain.names import Micros
 from ipchain.scenario_driver.host import Calendar
 
-BEATS: Final = 4
+HEARTBEATS_PER_TIMEOUT: Final = 4
 """The number of heartbeats sent within `heard_within`."""
 
 
-def beat(end: End, legal_date: Calendar, number: int, now: Micros) -> None:
+def send_heartbeat(end: LinkEnd, legal_date: Calendar, number: int, now: Micros) -> None:
     """Send the heartbeat with this number, and schedule the next. The offices take turns to send."""
     world = end.world
     link = end.link
-    world.at(now + link.heard_within_us // BEATS, partial(beat, end, legal_date, number + 1))
-    if office := end.free_office(number):
+    world.at(now + link.heard_within_us // HEARTBEATS_PER_TIMEOUT, partial(send_heartbeat, end, legal_date, number + 1))
+    if office := end.pick_free_office(number):
         world.submit(now, office, f"{link.id}/heartbeat/{number}", Send(link.id, "heartbeat"), legal_date, _ignore)
 
 

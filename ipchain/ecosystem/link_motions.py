@@ -8,13 +8,13 @@ from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
 
-from ipchain.ecosystem.ends import End
+from ipchain.ecosystem.ends import LinkEnd
 from ipchain.governance.motions import Upgrade
 from ipchain.identity.purposes import KeyRole
-from ipchain.interop.link import naming, releasing
+from ipchain.interop.link import format_release_version, format_signers_version
 from ipchain.interop.packets import Release
 from ipchain.names import Micros, OfficeId
-from ipchain.scenario.sections.link_motions import drafted
+from ipchain.scenario.sections.link_motions import parse_link_draft
 from ipchain.scenario.sections.steps import Propose, Step
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.trace import DecisionEnacted, Event, KeyChanged, Listeners, MembersListed, PacketSent
@@ -23,7 +23,7 @@ from ipchain.trace import DecisionEnacted, Event, KeyChanged, Listeners, Members
 class LinkMotions:
     """Completes the link motions of one run. The keys of `ends` are pairs of a link and a ledger."""
 
-    def __init__(self, ends: Mapping[tuple[str, str], End], drivers: Mapping[str, ScenarioDriver]) -> None:
+    def __init__(self, ends: Mapping[tuple[str, str], LinkEnd], drivers: Mapping[str, ScenarioDriver]) -> None:
         self._ends = ends
         self._drivers = drivers
         self._latest_members: dict[tuple[str, str], MembersListed] = {}
@@ -37,11 +37,11 @@ class LinkMotions:
 
     def complete(self, step: Step, act: Propose) -> Propose:
         """Fill in a draft motion. A draft that names no known move or link stays as it is, and has no effect."""
-        kind, name = drafted(act.content)
+        kind, name = parse_link_draft(act.content)
         if kind == "releases" and name in self._title_packets:
             packet = self._title_packets[name]
             self._releases[step.id] = (act.at_office, packet)
-            return replace(act, content=Upgrade(releasing(packet.link, packet.number)))
+            return replace(act, content=Upgrade(format_release_version(packet.link, packet.number)))
         if kind == "reopens" and (name, step.ledger) in self._ends:
             return replace(act, content=Upgrade(self._format_peer_signers(name, step.ledger)))
         return act
@@ -58,7 +58,7 @@ class LinkMotions:
             key_change = self._latest_keys.get((link.peer, office))
             if key_change is not None:
                 keys.append((office, bytes.fromhex(key_change.new)))
-        return naming(link_id, epoch, members, keys)
+        return format_signers_version(link_id, epoch, members, keys)
 
     def listeners(self, ledger: str) -> Listeners:
         """Return the listeners for the events of this ledger."""

@@ -12,8 +12,8 @@ from typing import Final, Literal
 
 from msgspec.structs import replace
 
-from ipchain.ecosystem.ends import End
-from ipchain.ecosystem.relayer import LOOK_EVERY_US, RETRY_AFTER_US, TURN_US
+from ipchain.ecosystem.ends import LinkEnd
+from ipchain.ecosystem.relayer import POLL_INTERVAL_US, RELAYER_STAGGER_US, RETRY_AFTER_US
 from ipchain.encoding import digest
 from ipchain.interop.packets import Lock, Open, Packet
 from ipchain.ledger.key_registry import KEY_FAULTS
@@ -40,7 +40,7 @@ class LockOwner:
         self,
         step: str,
         secret: bytes,
-        ends: tuple[End, End],
+        ends: tuple[LinkEnd, LinkEnd],
         relayer_faults: Sequence[Mapping[str, RelayFault]],
         legal_date: Calendar,
         record: Callable[[Micros, Event], None],
@@ -65,9 +65,9 @@ class LockOwner:
         """Start polling, now that the title is locked on the sending ledger."""
         if self._sent_event is None:
             self._sent_event = event
-            self._sender.world.at(now + LOOK_EVERY_US, self._poll)
+            self._sender.world.at(now + POLL_INTERVAL_US, self._poll)
 
-    def lock_executed(self, event: EntryExecuted) -> None:
+    def on_lock_executed(self, event: EntryExecuted) -> None:
         """Handle the receiver's execution of a `lock` entry for this move."""
         if event.reason == "out-of-order":
             self._next_try_at = 0  # the record of the right is still on its way
@@ -75,7 +75,7 @@ class LockOwner:
             self.declined = event.reason
             self.advance("declined" if event.reason else "locked")
 
-    def open_executed(self, event: EntryExecuted) -> None:
+    def on_open_executed(self, event: EntryExecuted) -> None:
         """Handle the execution of an `open` entry. If its signer may not write, try the next office without delay."""
         if event.reason in _MAY_NOT_WRITE:
             self._next_try_at = 0
@@ -91,7 +91,7 @@ class LockOwner:
             return
         assert self._sent_event is not None
         sender = self._sender
-        sender.world.at(now + LOOK_EVERY_US, self._poll)
+        sender.world.at(now + POLL_INTERVAL_US, self._poll)
         self._tries += 1
 
         if self._packet is None:
@@ -104,10 +104,10 @@ class LockOwner:
         if self._submit_next_entry(now, self._packet):
             self._next_try_at = now + RETRY_AFTER_US
 
-    def _pick_next_office(self, end: End) -> OfficeId | None:
+    def _pick_next_office(self, end: LinkEnd) -> OfficeId | None:
         """Pick another office for each attempt, because an expelled office cannot make entries."""
         self._turn += 1
-        return end.free_office(self._turn)
+        return end.pick_free_office(self._turn)
 
     def _read_packet(self, _now: Micros, answer: Answer | None) -> None:
         """Take this move's packet from a response about the sender's outbox, if it is the first item."""
@@ -139,7 +139,7 @@ class LockOwner:
             return False
         return self._relay(now, self._sender, self._pick_next_office(self._sender), Open(link, packet, self._secret))
 
-    def _relay(self, now: Micros, end: End, office: OfficeId | None, act: Lock | Open) -> bool:
+    def _relay(self, now: Micros, end: LinkEnd, office: OfficeId | None, act: Lock | Open) -> bool:
         """Give the act to each relayer in turn, until one delivers it unchanged and without delay.
 
         Return False if the office is not available.
@@ -157,13 +157,13 @@ class LockOwner:
             elif "silent" not in behaviours:
                 self._schedule_delivery(now + delay_us, relayer, end, office, act, "true")
                 if "repeating" in behaviours:
-                    self._schedule_delivery(now + delay_us + TURN_US, relayer, end, office, act, "repeated")
+                    self._schedule_delivery(now + delay_us + RELAYER_STAGGER_US, relayer, end, office, act, "repeated")
                 if not delay_us:
                     break
         return True
 
     def _schedule_delivery(
-        self, arrives_at: Micros, relayer: int, end: End, office: OfficeId, act: Lock | Open, label: str
+        self, arrives_at: Micros, relayer: int, end: LinkEnd, office: OfficeId, act: Lock | Open, label: str
     ) -> None:
         """Schedule a relayer's delivery. It is lost if by then the office is down or the relayer is silent."""
         reference = f"{self._step}/lock/{self._tries}/{relayer}/{label}"
@@ -179,7 +179,7 @@ class LockOwner:
 
         end.world.at(arrives_at, arrive)
 
-    def _submit(self, now: Micros, end: End, reference: str, act: Open) -> bool:
+    def _submit(self, now: Micros, end: LinkEnd, reference: str, act: Open) -> bool:
         """Submit the act as the owner, without a relayer. Return False if no office is available."""
         office = self._pick_next_office(end)
         if office is not None:

@@ -7,7 +7,7 @@ from msgspec.structs import astuple
 from ipchain.rights.view import RightView
 
 
-def rows_of(view: RightView) -> tuple[tuple[str, str], ...]:
+def list_record_rows(view: RightView) -> tuple[tuple[str, str], ...]:
     """List the rows of a record, sorted. Each pairs a category of a link's `shares` setting with one item as text."""
     rows = ((str(category), " ".join(map(str, values))) for category, *values in _iter_rows(view))
     return tuple(sorted(rows))

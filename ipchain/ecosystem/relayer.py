@@ -15,24 +15,24 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Final
 
-from ipchain.ecosystem.ends import End
+from ipchain.ecosystem.ends import LinkEnd
 from ipchain.ecosystem.forgery import FORGERIES
 from ipchain.ecosystem.second_story import FalseSigners
 from ipchain.encoding import digest_of
 from ipchain.interop.link import Link, LinkView
-from ipchain.interop.packets import Handover, Item, Packet, Signers, news_in
-from ipchain.interop.proofs import Collector, Proof, request_for
+from ipchain.interop.packets import Handover, Item, Packet, Signers, get_news
+from ipchain.interop.proofs import Proof, SignatureCollector, build_submission
 from ipchain.names import SECOND, Digest, Micros, OfficeId
 from ipchain.office.queries import Answer, LinkQuery, ProofQuery, Question
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
-from ipchain.scenario.sections.network import delays_between
+from ipchain.scenario.sections.network import compute_delays
 from ipchain.scenario_driver.host import Calendar, Routine
 from ipchain.trace import Event, ProofCarried
 
-LOOK_EVERY_US: Final[Micros] = SECOND
-TURN_US: Final[Micros] = 3 * SECOND
+POLL_INTERVAL_US: Final[Micros] = SECOND
+RELAYER_STAGGER_US: Final[Micros] = 3 * SECOND
 """How long each relayer waits for the one before it."""
 RETRY_AFTER_US: Final[Micros] = 5 * SECOND
 """A proof that has not been entered by then is submitted to another office. The timeout doubles twice."""
@@ -55,7 +55,7 @@ class _PendingItem:
 class _Side:
     """What a relayer knows about one of its two ledgers. An office may lag, so this knowledge only moves forward."""
 
-    end: End
+    end: LinkEnd
     link: Link
     """This ledger's configuration of the link, with the number of signatures that it last required."""
     offices: tuple[OfficeId, ...]
@@ -93,7 +93,7 @@ class Relayer:
     def __init__(
         self,
         number: int,
-        ends: tuple[End, End],
+        ends: tuple[LinkEnd, LinkEnd],
         delays_us: Mapping[OfficeId, Micros],
         stream: RandomStream,
         legal_date: Calendar,
@@ -124,7 +124,7 @@ class Relayer:
 
     def begin(self) -> None:
         """Schedule the first poll."""
-        self._next_poll_at = self._stream.below(LOOK_EVERY_US)
+        self._next_poll_at = self._stream.below(POLL_INTERVAL_US)
         self._schedule(self._next_poll_at, Routine(self._poll))
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
@@ -167,15 +167,15 @@ class Relayer:
 
     def _poll(self, now: Micros) -> None:
         # Skipped polls count too, so that the times and offices are the same as in a run that skips no idle time.
-        polls = 1 + max(0, now - self._next_poll_at) // LOOK_EVERY_US
-        self._next_poll_at += polls * LOOK_EVERY_US
+        polls = 1 + max(0, now - self._next_poll_at) // POLL_INTERVAL_US
+        self._next_poll_at += polls * POLL_INTERVAL_US
         self._schedule(self._next_poll_at, Routine(self._poll))
         if self._has_fault("silent"):
             return
 
         for side, peer in (self._sides, self._sides[::-1]):
             side.looks += polls
-            if office := side.end.free_office(side.looks + self._number):
+            if office := side.end.pick_free_office(side.looks + self._number):
                 question = LinkQuery(self._link, side.sizes.get(office, 0))
                 self._query(now, side, office, question, partial(self._on_link_view, side, peer, office, now))
 
@@ -200,7 +200,7 @@ class Relayer:
             has_hash_lock = isinstance(item, Packet) and item.hashlock  # `LockOwner` delivers these
             if item not in side.read and not has_hash_lock:
                 side.read.add(item)
-                side.waiting[digest_of(item)] = _PendingItem(item, now + (self._number - 1) * TURN_US)
+                side.waiting[digest_of(item)] = _PendingItem(item, now + (self._number - 1) * RELAYER_STAGGER_US)
         self._relay_due_items(now, side, peer)
 
     # ---- relaying --------------------------------------------------------------------------------
@@ -228,7 +228,7 @@ class Relayer:
         If too few sign, the next poll asks again. `turn` selects the office that gets the proof; 0 means the next one.
         """
         signers = receiver.believed[-1]
-        collector = Collector(receiver.link, signers)
+        collector = SignatureCollector(receiver.link, signers)
 
         def on_signature(received_at: Micros, answer: Answer) -> None:
             if received_at < pending.next_try_at or answer.proof is None or answer.proof.item != pending.item:
@@ -276,7 +276,9 @@ class Relayer:
         if not self._has_fault("lying"):
             return None
         byzantine_offices = {office for fault in self.faults.values() for office in fault.signers}
-        return self._false_signers.false_proof(proof, receiver.link, receiver.believed, byzantine_offices, self._stream)
+        return self._false_signers.build_false_proof(
+            proof, receiver.link, receiver.believed, byzantine_offices, self._stream
+        )
 
     def _submit_forgery(self, now: Micros, sender: _Side, receiver: _Side, pending: _PendingItem, proof: Proof) -> None:
         """Withhold a genuine proof, and submit a forged, outdated or misdirected one instead.
@@ -298,7 +300,7 @@ class Relayer:
     def _submit_proof(self, now: Micros, side: _Side, proof: Proof, label: str, turn: int = 0) -> None:
         """Send a proof to an office of this ledger. `label` tells the trace what kind of proof it is."""
         side.handed_in += 1
-        office = side.end.free_office((turn or side.handed_in) + self._number)
+        office = side.end.pick_free_office((turn or side.handed_in) + self._number)
         if office is None:
             return
         world = side.end.world
@@ -311,7 +313,7 @@ class Relayer:
             event = ProofCarried(self._link, self._number, ledger, office, reference, proof.item.number, label)
             self._record(arrived_at, event)
             side.end.count(arrived_at, office, proof)
-            world.submit(arrived_at, office, reference, request_for(proof), self._legal_date, lambda *_: None)
+            world.submit(arrived_at, office, reference, build_submission(proof), self._legal_date, lambda *_: None)
 
         extra_delay_us = sum(fault.delay_us for fault in self.faults.values() if fault.how == "slow")
         self._schedule(now + self._delays_us[office] + extra_delay_us, arrive)
@@ -335,14 +337,14 @@ def _update_side(side: _Side, view: LinkView) -> None:
 
 def _find_predecessor(item: Item) -> int:
     """Find the number of the item that must be entered before this one; -1 for none."""
-    news = news_in(item)
+    news = get_news(item)
     return -1 if news is None else news.after
 
 
-def relayer_of(
+def build_relayer(
     scenario: Scenario,
     number: int,
-    ends: tuple[End, End],
+    ends: tuple[LinkEnd, LinkEnd],
     legal_date: Calendar,
     record: Callable[[Micros, Event], None],
     false_signers: FalseSigners,
@@ -358,6 +360,6 @@ def relayer_of(
             if office.code == home.code:
                 delays_us[office.code] = 0
             else:
-                delays_us[office.code] = delays_between((home, office), scenario.network)[home.code, office.code]
+                delays_us[office.code] = compute_delays((home, office), scenario.network)[home.code, office.code]
     stream = RandomStream(scenario.seed, f"relayer:{ends[0].link.id}:{number}")
     return Relayer(number, ends, delays_us, stream, legal_date, record, false_signers)

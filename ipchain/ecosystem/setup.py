@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from ipchain.ecosystem.ends import links_of
+from ipchain.ecosystem.ends import build_ledger_links
 from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.keys import Signer, SigningVerifier, Verifier
 from ipchain.interop.link import Link
@@ -12,8 +12,8 @@ from ipchain.names import OfficeId
 from ipchain.office.state import SharedExecutions, State
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Budget, Scenario
-from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario_driver.office_setup import Signatures, office_configs, signers_and_verifier
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario_driver.office_setup import Signatures, build_office_configs, build_signers_and_verifier
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,13 +29,13 @@ class LedgerSetup:
         return next(link for link in self.links if link.id == name)
 
 
-def setups_of(scenario: Scenario, signatures: Signatures) -> dict[str, LedgerSetup]:
+def build_ledger_setups(scenario: Scenario, signatures: Signatures) -> dict[str, LedgerSetup]:
     """Build the setup of every ledger, by name. The only ledger of a scenario without `ledgers` has the empty name."""
     if not scenario.ledgers:
-        return {"": LedgerSetup(scenario, signers_and_verifier(scenario, signatures), ())}
+        return {"": LedgerSetup(scenario, build_signers_and_verifier(scenario, signatures), ())}
 
-    parts = {part.ledger: part for part in ledgers_of(scenario)}
-    keys = {name: signers_and_verifier(part, signatures) for name, part in parts.items()}
+    parts = {part.ledger: part for part in split_by_ledger(scenario)}
+    keys = {name: build_signers_and_verifier(part, signatures) for name, part in parts.items()}
     verifiers = {name: verifier for name, (_, verifier) in keys.items()}
 
     setups = {}
@@ -43,7 +43,7 @@ def setups_of(scenario: Scenario, signatures: Signatures) -> dict[str, LedgerSet
         # With equal seeds, two ledgers would draw equal delays. The budget applies to the whole run, not to a ledger.
         seed = RandomStream(scenario.seed, f"ledger:{name}").below(1 << 30)
         ledger_scenario = replace(part, seed=seed, budget=Budget())
-        setups[name] = LedgerSetup(ledger_scenario, keys[name], links_of(name, parts, verifiers))
+        setups[name] = LedgerSetup(ledger_scenario, keys[name], build_ledger_links(name, parts, verifiers))
     return setups
 
 
@@ -51,8 +51,8 @@ def build_genesis_state(
     scenario: Scenario, signatures: Signatures, ledger: str, office: OfficeId, memory: SharedExecutions
 ) -> State:
     """Build an office's state before the first block of a ledger, for executing the blocks of a finished run again."""
-    setups = setups_of(scenario, signatures)
-    config = office_configs(setups[ledger].scenario, *setups[ledger].keys, None)[office]
+    setups = build_ledger_setups(scenario, signatures)
+    config = build_office_configs(setups[ledger].scenario, *setups[ledger].keys, None)[office]
     parts = {name: setup.scenario for name, setup in setups.items()}
     verifiers = {name: SigningVerifier(setup.keys[0]) for name, setup in setups.items()}
     return State(
@@ -62,7 +62,7 @@ def build_genesis_state(
         KeyRegistry(config.keys or KeyHistory("", {}), config.renewals, config.next_epoch if config.keys else None),
         config.start,
         config.read_law,
-        links_of(ledger, parts, verifiers),
+        build_ledger_links(ledger, parts, verifiers),
         config.courts,
         unique_references=config.unique_references,
         settings=config.settings,

@@ -14,7 +14,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.scenario_driver.office_keys import public_half, secret_of, simulated_network
+from ipchain.scenario_driver.office_keys import derive_public_key, derive_secret_key, format_simulated_network
 from ipchain.trace import Event, FaultBegan, KeyChanged, Listeners
 
 
@@ -58,11 +58,11 @@ class SharedKeys:
         self._newest_keys[office] = key
 
         key_number = next(
-            number for number in count(1) if public_half(self._scenario, office, KeyRole.EVENT, number) == key
+            number for number in count(1) if derive_public_key(self._scenario, office, KeyRole.EVENT, number) == key
         )
-        secret = secret_of(self._scenario, office, KeyRole.EVENT, key_number).expose()
+        secret = derive_secret_key(self._scenario, office, KeyRole.EVENT, key_number).expose()
         for world, _ in self._list_other_ledgers_of(office):
-            signer = Ed25519Signer(office, simulated_network(world.scenario), secret)
+            signer = Ed25519Signer(office, format_simulated_network(world.scenario), secret)
             world.ring(office, KeyRole.EVENT).put(key, signer)
 
     def _list_other_ledgers_of(self, office: OfficeId) -> list[tuple[DriverHost, ScenarioDriver]]:

@@ -18,7 +18,7 @@ from ipchain.scenario_driver.progress import ReportProgress, watch_progress
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.quiet import QuietSkipper
 from ipchain.simulation.scheduler import Stop
-from ipchain.simulation.world import Noise, SimulatedWorld, scheduler_for
+from ipchain.simulation.world import Noise, SimulatedWorld, choose_scheduler
 
 
 class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
@@ -39,7 +39,7 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
         keep_messages: bool = True,
         noise: Callable[[Scenario], Noise | None] = lambda _: None,
     ) -> None:
-        self.scheduler = scheduler_for(scenario)
+        self.scheduler = choose_scheduler(scenario)
         self._ended: tuple[Micros, str] | None = None
         texts: IdealTexts = {}
 

@@ -18,26 +18,26 @@ import msgspec
 
 from ipchain.ecosystem.block_order import BlockOrder
 from ipchain.ecosystem.crossing_steps import CrossingSteps
-from ipchain.ecosystem.ends import End
-from ipchain.ecosystem.heartbeats import beat
+from ipchain.ecosystem.ends import LinkEnd
+from ipchain.ecosystem.heartbeats import send_heartbeat
 from ipchain.ecosystem.link_motions import LinkMotions
 from ipchain.ecosystem.lock_owner import LockOwner
-from ipchain.ecosystem.records_shown import rows_of
-from ipchain.ecosystem.relayer import relayer_of
+from ipchain.ecosystem.records_shown import list_record_rows
+from ipchain.ecosystem.relayer import build_relayer
 from ipchain.ecosystem.second_story import FalseSigners
-from ipchain.ecosystem.setup import LedgerSetup, setups_of
+from ipchain.ecosystem.setup import LedgerSetup, build_ledger_setups
 from ipchain.ecosystem.shared_keys import SharedKeys
 from ipchain.encoding import digest_of
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
-from ipchain.metrics.news import Spread
+from ipchain.metrics.news import ChangePropagation
 from ipchain.names import Height, Micros, OfficeId, RightId
-from ipchain.rights.items import record_alone
+from ipchain.rights.items import format_deposit_record_name
 from ipchain.rights.view import RightView
 from ipchain.scenario.completing.guarantees import changes_keys
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import hearing_deposits, ledgers_of, models_of
+from ipchain.scenario.parts import format_consensus_models, list_ledgers_sharing_deposits, split_by_ledger
 from ipchain.scenario.sections.faults import Fault, RelayFault
 from ipchain.scenario.sections.identities import HOLDER_VERBS
 from ipchain.scenario.sections.law_expectations import ReadBy
@@ -79,7 +79,7 @@ LedgerWatchers = Callable[[Scenario, Verifier], tuple[Listeners, ...]]
 """Creates the listeners of one ledger's trace."""
 
 
-class Copy(Protocol):
+class LedgerCopy(Protocol):
     """One office's copy of its ledger."""
 
     @property
@@ -107,11 +107,11 @@ class LedgerWorld(DriverHost, Protocol):
     def begin(self) -> None:
         """Schedule its steps and faults."""
 
-    def copies(self) -> Mapping[OfficeId, Copy]:
+    def copies(self) -> Mapping[OfficeId, LedgerCopy]:
         """Return the ledger copies of the offices that were up at the end. Call it after the run."""
 
 
-class Carrier(Protocol):
+class RelayerHandle(Protocol):
     """A relayer, in this process or in its own."""
 
     def begin(self) -> None:
@@ -132,9 +132,9 @@ class Ecosystem(ABC, Generic[World_co]):
     ) -> None:
         self.scenario = scenario
         self.trace = Trace()
-        self.parts: Final = {part.ledger: part for part in ledgers_of(scenario)}
+        self.parts: Final = {part.ledger: part for part in split_by_ledger(scenario)}
         self._calendar = RunCalendar(scenario.calendar)
-        self._setups = setups_of(scenario, signatures)
+        self._setups = build_ledger_setups(scenario, signatures)
         self.worlds: Final[Mapping[str, World_co]] = {name: build_world(setup) for name, setup in self._setups.items()}
 
         drivers = {name: world.driver for name, world in self.worlds.items()}
@@ -142,7 +142,9 @@ class Ecosystem(ABC, Generic[World_co]):
             scenario, drivers, self.record, self._on_milestone, self._create_lock_owner
         )
         self._ends = {
-            (link.id, name): End(self.worlds[name], self._setups[name].link(link.id), self.worlds[name].trace.relayed)
+            (link.id, name): LinkEnd(
+                self.worlds[name], self._setups[name].link(link.id), self.worlds[name].trace.relayed
+            )
             for link in scenario.links
             for name in link.between
         }
@@ -166,7 +168,7 @@ class Ecosystem(ABC, Generic[World_co]):
         """The actions that wait for a milestone, by step and milestone."""
         self._milestones: set[tuple[str, str]] = set()
         self._block_orders: defaultdict[tuple[str, OfficeId], BlockOrder] = defaultdict(BlockOrder)
-        self._spread = Spread(scenario)
+        self._spread = ChangePropagation(scenario)
         self._seen_updates: set[tuple[str, type[Event], str, int]] = set()
         self._awaited_records = _find_awaited_records(scenario)
         self._propagating_steps: dict[str, str] = {}
@@ -179,7 +181,7 @@ class Ecosystem(ABC, Generic[World_co]):
 
     def _connect(self, ledger: str, world: LedgerWorld, motions: LinkMotions) -> None:
         """Subscribe to the events of one ledger, and connect its driver to the other ledgers."""
-        world.driver.tell_milestones(self._on_milestone)
+        world.driver.subscribe_to_milestones(self._on_milestone)
         step_and_fault_events = (Requested, StepDecided, FaultBegan, FaultEnded)
         world.trace.listen(dict.fromkeys(get_args(SeenOnLedger), (partial(self._copy_ledger_event, ledger),)))
         world.trace.listen(dict.fromkeys(step_and_fault_events, (self._copy_step_or_fault,)))
@@ -192,16 +194,16 @@ class Ecosystem(ABC, Generic[World_co]):
         world.listen(motions.listeners(ledger))
         world.driver.complete_motions(motions.complete)
 
-        for reached_ledger in hearing_deposits(self.scenario.links, ledger):
+        for reached_ledger in list_ledgers_sharing_deposits(self.scenario.links, ledger):
             world.driver.show_deposits_to(self.worlds[reached_ledger])
         expectations = self.scenario.expect
         if any(isinstance(expectation.check, ReadBy) and not expectation.ledger for expectation in expectations):
             world.trace.listen(dict.fromkeys((ContentsTried, DepositShown, LedgerShown), (self.record,)))
 
-    def _relayer(self, link: LedgerLink, number: int) -> Carrier:
+    def _relayer(self, link: LedgerLink, number: int) -> RelayerHandle:
         """Create a relayer in this process. A subclass can start it in a process of its own instead."""
         first, second = (self._ends[link.id, name] for name in link.between)
-        return relayer_of(
+        return build_relayer(
             self.scenario, number, (first, second), self._calendar.legal_date, self.record, self._false_signers
         )
 
@@ -242,7 +244,7 @@ class Ecosystem(ABC, Generic[World_co]):
         """Record the start of the run, and schedule its faults, steps, relayers and heartbeats."""
         scenario = self.scenario
         offices = tuple(sorted(office.code for office in scenario.offices))
-        self.trace.record(0, RunStarted(scenario.name, scenario.seed, models_of(scenario), offices))
+        self.trace.record(0, RunStarted(scenario.name, scenario.seed, format_consensus_models(scenario), offices))
 
         for fault in scenario.faults:
             if isinstance(fault.what, RelayFault):
@@ -258,7 +260,7 @@ class Ecosystem(ABC, Generic[World_co]):
                 relayer.begin()
         for link in scenario.links:
             if link.heard_within_us:
-                self.at(0, partial(beat, self._ends[link.id, link.between[0]], self._calendar.legal_date, 0))
+                self.at(0, partial(send_heartbeat, self._ends[link.id, link.between[0]], self._calendar.legal_date, 0))
 
     def _end(self, now: Micros, reason: str) -> None:
         """Record each ledger's final titles and digest, and the end of the run. Call it when every world has ended."""
@@ -291,7 +293,9 @@ class Ecosystem(ABC, Generic[World_co]):
             view = longest_copy.view(right, self._calendar.legal_date(now))
             if view is not None:
                 filing = f"{view.origin} {view.kind.value}"
-                self.trace.record(now, RecordShown(ledger, office, height, right, filing, view.title, rows_of(view)))
+                self.trace.record(
+                    now, RecordShown(ledger, office, height, right, filing, view.title, list_record_rows(view))
+                )
 
     # ---- steps and faults that wait --------------------------------------------------------------
 
@@ -315,7 +319,7 @@ class Ecosystem(ABC, Generic[World_co]):
         for action in self._waiting_actions.get((step, milestone), ()):
             self.at(now, action)
         for world in self.worlds.values():
-            world.driver.reached_elsewhere(now, step, milestone)
+            world.driver.observe_foreign_milestone(now, step, milestone)
 
         if milestone == "final" and step in self._awaited_records:
             self._propagating_steps[step] = self._awaited_records[step]
@@ -415,6 +419,6 @@ def _find_awaited_records(scenario: Scenario) -> dict[str, str]:
             return find_record(steps[step.act.contents_of])
         if step.right:
             return step.right
-        return record_alone(step.office, step.id) if step.is_deposit else ""
+        return format_deposit_record_name(step.office, step.id) if step.is_deposit else ""
 
     return {name: find_record(step) for name, step in steps.items() if name in awaited}

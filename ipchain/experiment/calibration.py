@@ -22,12 +22,12 @@ from ipchain.trace import Requested, Sent, Trace
 METRIC: Final = "time_to_final"
 STATS: Final = ("median", "p90", "p95", "max")
 
-MOST_APART: Final = {"median": Fraction(1, 10), "p95": Fraction(1, 5)}
+MAX_RELATIVE_ERROR: Final = {"median": Fraction(1, 10), "p95": Fraction(1, 5)}
 """The largest accepted relative error of a simulation."""
 
 
 @dataclass(frozen=True, slots=True)
-class Pair:
+class LatencyPair:
     """One latency statistic of the simulated and the live run, in microseconds."""
 
     stat: str
@@ -42,7 +42,7 @@ class Pair:
     @property
     def is_near(self) -> bool | None:
         """Whether the error is within the limit; None for a statistic without a limit."""
-        max_error = MOST_APART.get(self.stat)
+        max_error = MAX_RELATIVE_ERROR.get(self.stat)
         return None if max_error is None else abs(self.off) <= max_error
 
 
@@ -55,7 +55,7 @@ class Fidelity:
 
     scenario: str
     samples: tuple[int, int]
-    pairs: tuple[Pair, ...]
+    pairs: tuple[LatencyPair, ...]
     disk_us: Micros
     was_late: bool
     """True when the live run fell behind real time, which makes the comparison meaningless."""
@@ -66,9 +66,9 @@ def compare_ledgers(
 ) -> list[Fidelity]:
     """Run the scenario live and simulated, and compare the latencies on each of its ledgers."""
     live = run(scenario, transport=transport, speed=speed)
-    calibrated = costed(scenario, costs, transport)
+    calibrated = with_measured_costs(scenario, costs, transport)
     if transport == "mqtt":
-        disk_us = durable_after_us(_list_ledgers(live)[0].trace) or calibrated.network.disk_us
+        disk_us = measure_durability_us(_list_ledgers(live)[0].trace) or calibrated.network.disk_us
         calibrated = replace(calibrated, network=replace(calibrated.network, disk_us=disk_us))
 
     fidelities = []
@@ -79,7 +79,7 @@ def compare_ledgers(
         fidelity = Fidelity(
             scenario="/".join(filter(None, (scenario.name, live_ledger.scenario.ledger))),
             samples=(_count_samples(simulated_ledger), _count_samples(live_ledger)),
-            pairs=tuple(Pair(stat, simulated_us[stat], live_us[stat]) for stat in common_stats),
+            pairs=tuple(LatencyPair(stat, simulated_us[stat], live_us[stat]) for stat in common_stats),
             disk_us=calibrated.network.disk_us,
             was_late=live.live is not None and live.live.lateness.is_too_much,
         )
@@ -91,7 +91,7 @@ def _list_ledgers(result: Result) -> list[Result]:
     return list(result.parts.values()) or [result]
 
 
-def durable_after_us(trace: Trace) -> Micros | None:
+def measure_durability_us(trace: Trace) -> Micros | None:
     """Measure the median time to make a request durable; None without requests.
 
     It is measured up to the relay message, which an office sends as soon as the request is durable.
@@ -106,7 +106,7 @@ def durable_after_us(trace: Trace) -> Micros | None:
     return median_low(durations_us) if durations_us else None
 
 
-def costed(scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"]) -> Scenario:
+def with_measured_costs(scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"]) -> Scenario:
     """Replace the scenario's costs with this computer's. In-process runs keep the scenario's disk latency."""
     disk_us = costs.disk_us if transport == "mqtt" else scenario.network.disk_us
     network = replace(scenario.network, disk_us=disk_us, handling_us=costs.handling_us(transport))

@@ -9,23 +9,23 @@ from functools import partial
 from typing import NamedTuple, cast
 
 from ipchain.errors import UsageError
-from ipchain.experiment.transports import worlds_for
+from ipchain.experiment.transports import build_worlds
 from ipchain.interop.certificate_file import CertificateFile
 from ipchain.interop.consortium_keys import ConsortiumKeys
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.office.office import Office
-from ipchain.plugins.plugin import ending_children, prepare
+from ipchain.plugins.plugin import child_process_scope, prepare_plugins
 from ipchain.problems import truncate
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Certify
-from ipchain.scenario_driver.known_keys import keys_known_to
-from ipchain.scenario_driver.office_keys import simulated_network
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario_driver.known_keys import export_known_keys
+from ipchain.scenario_driver.office_keys import format_simulated_network
+from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import CertificateIssued, Event, RunEnded
 
 
-class Taken(NamedTuple):
+class ExportedCertificate(NamedTuple):
     """A certificate with the keys that verify it.
 
     `name` is the step or right after which it is named. `ledger` is empty unless the scenario has several.
@@ -37,7 +37,9 @@ class Taken(NamedTuple):
     keys: ConsortiumKeys
 
 
-def certificates_of(scenario: Scenario, right: str = "", office: str = "", goods: str = "") -> list[Taken]:
+def export_certificates(
+    scenario: Scenario, right: str = "", office: str = "", goods: str = ""
+) -> list[ExportedCertificate]:
     """Run the scenario, and export the certificates that its `certify` steps issued. Raises UsageError.
 
     With a `right`, export a certificate for that right at the end of the run instead.
@@ -47,18 +49,18 @@ def certificates_of(scenario: Scenario, right: str = "", office: str = "", goods
     if not right and not any(isinstance(step.act, Certify) for step in scenario.steps):
         raise UsageError(f"'{scenario.name}' has no step 'certify'; name a right{_format_rights_hint(scenario)}")
 
-    resolved_scenario = with_chaos(scenario)
-    prepare(resolved_scenario.plugins)
-    simulation, ledger_worlds = worlds_for(
+    resolved_scenario = expand_random_faults(scenario)
+    prepare_plugins(resolved_scenario.plugins)
+    simulation, ledger_worlds = build_worlds(
         "simulated", resolved_scenario, watchers=lambda *_: (), signatures="ed25519", keep_messages=False, speed="max"
     )
     worlds = cast("Mapping[str, SimulatedWorld]", ledger_worlds)
     files: list[tuple[str, str, CertificateFile]] = []
     if not right:
         for world in worlds.values():
-            world.listen({CertificateIssued: (partial(_keep, files, world),)})
+            world.listen({CertificateIssued: (partial(_collect_certificate, files, world),)})
 
-    with ending_children(resolved_scenario.plugins):
+    with child_process_scope(resolved_scenario.plugins):
         simulation.run()
     _, last_event = simulation.trace.compact[-1]
     if last_event != RunEnded("completed"):
@@ -76,10 +78,10 @@ def certificates_of(scenario: Scenario, right: str = "", office: str = "", goods
         raise UsageError(f"no step of '{scenario.name}' got its certificate; 'ipchain run' says why")
 
     keys = {
-        ledger: keys_known_to(_find_most_advanced_office(worlds[ledger]), worlds[ledger].scenario)
+        ledger: export_known_keys(_find_most_advanced_office(worlds[ledger]), worlds[ledger].scenario)
         for _, ledger, _ in files
     }
-    return [Taken(name, ledger, file, keys[ledger]) for name, ledger, file in files]
+    return [ExportedCertificate(name, ledger, file, keys[ledger]) for name, ledger, file in files]
 
 
 def _format_rights_hint(scenario: Scenario) -> str:
@@ -87,12 +89,14 @@ def _format_rights_hint(scenario: Scenario) -> str:
     return f"; its steps name {', '.join(rights[:10])}" if rights else ""
 
 
-def _keep(files: list[tuple[str, str, CertificateFile]], world: SimulatedWorld, now: Micros, event: Event) -> None:
+def _collect_certificate(
+    files: list[tuple[str, str, CertificateFile]], world: SimulatedWorld, now: Micros, event: Event
+) -> None:
     assert isinstance(event, CertificateIssued)
     certificate = world.driver.certificates[event.step]
     legal_date = world.driver.calendar.legal_date(now)
     issuer = world.copies()[event.office]
-    file = issuer.extract(simulated_network(world.scenario), certificate, RightId(event.right), legal_date)
+    file = issuer.extract(format_simulated_network(world.scenario), certificate, RightId(event.right), legal_date)
     if file is not None:
         files.append((event.step, world.scenario.ledger, file))
 
@@ -126,7 +130,7 @@ def _certify_at_end(world: SimulatedWorld, right: RightId, office: str, goods: s
             voucher = copy.vouch(certificate.header.height, certificate.header.digest, certificate.index)
             if isinstance(voucher, bytes):
                 certificate = certificate.with_voucher(validator, voucher)
-        if file := members[issuer].extract(simulated_network(world.scenario), certificate, right, legal_date):
+        if file := members[issuer].extract(format_simulated_network(world.scenario), certificate, right, legal_date):
             yield file
             return
 

@@ -31,23 +31,23 @@ from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.governance import Governance
-from ipchain.scenario.sections.network import Jitter, Network, Shape
+from ipchain.scenario.sections.network import DelayShape, Jitter, Network
 from ipchain.scenario.sections.steps import Load, Step
 
 _START_DATE: Final = date(2026, 1, 1)
 Value = TypeVar("Value")
 
 
-def office_codes(count: int) -> tuple[OfficeId, ...]:
+def generate_office_codes(count: int) -> tuple[OfficeId, ...]:
     """Generate `count` fictitious office codes: X00, X01 and so on."""
     return tuple(OfficeId(f"X{number:02d}") for number in range(count))
 
 
-def uniform_network(
+def build_uniform_network(
     delay_us: Micros,
     *,
     jitter_us: Micros = 0,
-    shape: Shape = "normal",
+    shape: DelayShape = "normal",
     loss: Fraction = Fraction(0),
     duplicate: Fraction = Fraction(0),
     disk_us: Micros = 0,
@@ -66,12 +66,12 @@ def uniform_network(
     )
 
 
-def filings(rate: Fraction, offices: tuple[OfficeId, ...], from_us: Micros, until_us: Micros) -> Load:
+def build_filing_load(rate: Fraction, offices: tuple[OfficeId, ...], from_us: Micros, until_us: Micros) -> Load:
     """Build a load of trade-mark filings, with `rate` filings per second shared among these offices."""
     return Load("filings", Kind.TRADE_MARK, rate, offices, shared=True, from_us=from_us, until_us=until_us, line=0)
 
 
-def generated_scenario(
+def generate_scenario(
     settings: Settings,
     offices: tuple[OfficeId, ...],
     network: Network,
@@ -98,7 +98,7 @@ def generated_scenario(
         law=EDITION_2026,
         seed=seed,
         duration_us=duration_us,
-        offices=tuple(_office(code) for code in offices),
+        offices=tuple(_build_office(code) for code in offices),
         parties=(),
         consensus=Consensus(model_of(settings).name, settings, offices),
         governance=Governance("one-office-one-vote", Constitution(offices)),
@@ -116,7 +116,7 @@ def _invent_fact(value: Value) -> Fact[Value]:
 
 
 @cache
-def _office(code: OfficeId) -> OfficeProfile:
+def _build_office(code: OfficeId) -> OfficeProfile:
     return OfficeProfile(
         code=code,
         name=f"Place {code} (invented)",

@@ -11,21 +11,22 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
-from ipchain.problems import IGNORED, SPELLING, InvalidValue, Problem, ScenarioError, has_errors
-from ipchain.scenario.checking.ignored import asks_for_changes, ignored_override, keys_of
-from ipchain.scenario.files import EXCLUSIONS, SUFFIX, names_a_folder, short_name
+from ipchain.problems import IGNORED_OPTION_CODE, SPELLING_CODE, InvalidValue, Problem, ScenarioError, has_errors
+from ipchain.scenario.checking.ignored import asks_for_changes, build_ignored_override_warning, split_override_path
+from ipchain.scenario.files import EXCLUSIONS, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import ALIASES
-from ipchain.scenario.reading.scalars import seeds
-from ipchain.scenario.sections.comparison import Cell, ComparisonPlan, applies
+from ipchain.scenario.reading.scalars import parse_seed_range
+from ipchain.scenario.sections.cells import applies_to_cell
+from ipchain.scenario.sections.comparison import Cell, ComparisonPlan
 from ipchain.suggestions import did_you_mean
 
 if TYPE_CHECKING:  # `check` plans without loading the metrics
     from ipchain.experiment.advice.advice import Advice
 
-MOST_SEEDS: Final = 10_000
-MOST_RUNS: Final = 10_000
+MAX_SEEDS: Final = 10_000
+MAX_RUNS: Final = 10_000
 
 
 class PlannedRun(Struct, frozen=True):
@@ -75,7 +76,7 @@ Plan = tuple[tuple[PlannedRun, Scenario], ...]
 """Runs in order, each with its scenario as loaded; several seeds share one scenario."""
 
 
-def plan(
+def plan_runs(
     named: Sequence[str],
     selection: Selection,
     *,
@@ -89,10 +90,16 @@ def plan(
     Raises ScenarioError with the problems of all files (under `strict`, also if there are only warnings), and
     NothingToRun if the selection leaves no scenario.
     """
-    scenarios, warnings = _load_scenarios(found(named), selection, strict=strict)
+    scenarios, warnings = _load_scenarios(find_scenario_files(named), selection, strict=strict)
     if on_corrections is not None:
         warnings += _find_overruled(selection, is_live=is_live)
-        on_corrections([problem for problem in dict.fromkeys(warnings) if problem.code in {SPELLING, "W660", IGNORED}])
+        on_corrections(
+            [
+                problem
+                for problem in dict.fromkeys(warnings)
+                if problem.code in {SPELLING_CODE, "W660", IGNORED_OPTION_CODE}
+            ]
+        )
 
     selected = [(location, scenario) for location, scenario in scenarios if _is_selected(scenario, selection)]
     if not selected:
@@ -106,28 +113,30 @@ def plan(
                 run = PlannedRun(location, seed, selection.overrides, selection.allow_large)
                 runs.append((run, scenario))
         else:
-            cells = cells_where(scenario.compare, selection.where)
+            cells = select_cells(scenario.compare, selection.where)
             cell_seeds = selection.seeds or scenario.compare.seeds
             comparisons.append(PlannedComparison(location, scenario, scenario.compare, cells, cell_seeds, selection))
 
     if selection.where and not comparisons:
         raise UsageError(f"--where {selection.where[0]} chooses cells of a comparison, and no comparison was named")
     run_count = len(runs) + sum(len(comparison.cells) * len(comparison.seeds) for comparison in comparisons)
-    if run_count > MOST_RUNS and not selection.allow_large:
-        raise UsageError(f"{run_count} runs are too many for one command; at most {MOST_RUNS}. Split the seeds.")
+    if run_count > MAX_RUNS and not selection.allow_large:
+        raise UsageError(f"{run_count} runs are too many for one command; at most {MAX_RUNS}. Split the seeds.")
     return tuple(runs), tuple(comparisons)
 
 
 def _find_overruled(selection: Selection, *, is_live: bool) -> Iterator[Problem]:
     """Find the overrides that another option of the command leaves without effect."""
     for override in selection.overrides:
-        if selection.seeds and keys_of(override) in (["seed"], ["compare", "seeds"]):
-            yield ignored_override(override, "--seed or --seeds takes precedence")
+        if selection.seeds and split_override_path(override) in (["seed"], ["compare", "seeds"]):
+            yield build_ignored_override_warning(override, "--seed or --seeds takes precedence")
         elif is_live and asks_for_changes(override):
-            yield ignored_override(override, "a live run is not repeated with a change or a central database")
+            yield build_ignored_override_warning(
+                override, "a live run is not repeated with a change or a central database"
+            )
 
 
-def cells_where(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell, ...]:
+def select_cells(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell, ...]:
     """Select the cells that match the `--where axis=variant` options. Options on the same axis are alternatives.
 
     Raises UsageError for an unknown axis or variant, and NothingToRun if no cell matches.
@@ -151,26 +160,26 @@ def cells_where(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell, 
             raise UsageError(f"--where {text}: no cell of this comparison has '{variant}'; {hint}")
         selected_variants[axis] = (*selected_variants.get(axis, ()), variant)
 
-    cells = tuple(cell for cell in comparing.cells if applies(selected_variants, cell.choice))
+    cells = tuple(cell for cell in comparing.cells if applies_to_cell(selected_variants, cell.choice))
     if not cells:
         raise NothingToRun(f"no cell matched --where {' --where '.join(where)}")
     return cells
 
 
-def seeds_of(text: str) -> tuple[int, ...]:
+def parse_seeds(text: str) -> tuple[int, ...]:
     """Parse seeds such as `7`, `1-30` or `1-10,42`. Ranges are inclusive, order is kept and duplicates are dropped."""
     unique_seeds: dict[int, None] = {}
     for part in text.split(","):
-        part_seeds = seeds(part)
+        part_seeds = parse_seed_range(part)
         if isinstance(part_seeds, InvalidValue):
             raise UsageError(f"--seeds {text}: {part_seeds.message}; {part_seeds.note}")
-        if len(unique_seeds) + len(part_seeds) > MOST_SEEDS:
-            raise UsageError(f"--seeds {text} are too many for one command; at most {MOST_SEEDS}")
+        if len(unique_seeds) + len(part_seeds) > MAX_SEEDS:
+            raise UsageError(f"--seeds {text} are too many for one command; at most {MAX_SEEDS}")
         unique_seeds |= dict.fromkeys(part_seeds)
     return tuple(unique_seeds)
 
 
-def found(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> Iterator[str]:
+def find_scenario_files(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> Iterator[str]:
     """Yield each name or file as given, and for a folder its scenario files, recursively and sorted.
 
     No file is yielded twice.
@@ -227,7 +236,7 @@ def _is_exclusion(file: Path) -> bool:
     return file.parent.name == EXCLUSIONS and is_stored_run(file.parent.parent)
 
 
-_TOLERATED_UNDER_STRICT: Final = frozenset({"W601", "W660", IGNORED, SPELLING})
+_TOLERATED_UNDER_STRICT: Final = frozenset({"W601", "W660", IGNORED_OPTION_CODE, SPELLING_CODE})
 """Warnings that do not stop a run under `strict`.
 
 Guarantees are then enforced anyway, the run itself shows whether its budget holds, and neither an accepted spelling nor
@@ -242,7 +251,11 @@ def _load_scenarios(
     problems: list[Problem] = []
     for location in locations:
         # Files that `--only` excludes are not parsed, so their errors do not matter.
-        if selection.only and Path(location).is_file() and short_name(Path(location).name) not in selection.only:
+        if (
+            selection.only
+            and Path(location).is_file()
+            and strip_scenario_suffix(Path(location).name) not in selection.only
+        ):
             continue
         scenario, file_problems = examine(location, overrides=selection.overrides, allow_large=selection.allow_large)
         problems += file_problems

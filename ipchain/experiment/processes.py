@@ -28,7 +28,7 @@ from ipchain.problems import ScenarioError
 Item = TypeVar("Item")
 Result = TypeVar("Result")
 
-MOST_ON_WINDOWS: Final = 61
+MAX_WORKERS_ON_WINDOWS: Final = 61
 """On Windows, Python can wait for at most 63 handles, and needs two of them itself."""
 
 _NEW_INTERPRETER: Final = f"import sys; sys.path[:] = sys.argv[2:]; import {__name__} as it; it.main(int(sys.argv[1]))"
@@ -59,11 +59,11 @@ class Processes(Generic[Item, Result]):
     """A pool of workers that are started on demand and killed at the end of the `with` block.
 
     The attribute `most` is the maximum number of workers. `work`, items and results must be picklable. Methods raise
-    ComputerError if a worker dies. An error in `work` is raised in the form that `picklable` gives it.
+    ComputerError if a worker dies. An error in `work` is raised in the form that `make_picklable` gives it.
     """
 
     def __init__(self, work: Callable[[Item], Result], max_workers: int) -> None:
-        self.most = min(max_workers, MOST_ON_WINDOWS) if sys.platform == "win32" else max_workers
+        self.most = min(max_workers, MAX_WORKERS_ON_WINDOWS) if sys.platform == "win32" else max_workers
         self._work = work
         self._idle: list[Connection] = []
         self._running: dict[Connection, int] = {}
@@ -241,7 +241,7 @@ def _serve(pipe: Connection, work: Callable[[Any], object]) -> None:
                     sys.stdout.flush()  # what a plugin printed; the worker will be killed
                     pipe.send((result, None))
                 except Exception as error:  # noqa: BLE001 - the parent raises it
-                    pipe.send((None, picklable(error)))
+                    pipe.send((None, make_picklable(error)))
 
 
 def check_interrupt() -> None:
@@ -250,7 +250,7 @@ def check_interrupt() -> None:
         raise KeyboardInterrupt
 
 
-def picklable(error: Exception) -> IpchainError:
+def make_picklable(error: Exception) -> IpchainError:
     """Convert an error to a form that a worker can send to its parent."""
     if isinstance(error, MemoryError):
         return ComputerError("this computer does not have enough memory for this run")

@@ -10,7 +10,7 @@ from tempfile import TemporaryFile
 from threading import Lock
 from typing import Final
 
-from ipchain.trace.packed_messages import in_memory
+from ipchain.trace.packed_messages import store_in_memory
 
 IN_MEMORY_BYTES: Final = 2 * 1024 * 1024
 """Runs that store less never open a file."""
@@ -38,7 +38,7 @@ class SpillFile:
                 offset = self._file.seek(0, os.SEEK_END)
                 if self._file.write(data) == len(data):
                     return partial(self._read, self._file, offset, len(data))
-        return in_memory(data)
+        return store_in_memory(data)
 
     def _read(self, file: FileIO, offset: int, size: int) -> bytes:
         with self._lock:

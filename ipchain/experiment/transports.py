@@ -19,8 +19,9 @@ from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.problems import Position, Problem, ScenarioError, Source
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of, refuse_simulated_only
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.steps import NewStore, Refound
+from ipchain.scenario.unsupported import refuse_simulated_only
 from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.structs import replaceable
 from ipchain.trace import Listeners, Trace
@@ -32,10 +33,10 @@ if TYPE_CHECKING:
 Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
 """`mqtts` is `mqtt` with TLS and a certificate for every office."""
 
-BY_PROCESSES: Final = ("mqtt", "mqtts")
+PROCESS_TRANSPORTS: Final = ("mqtt", "mqtts")
 """The transports on which each office is a separate process."""
 
-MOST_PROCESSES: Final = 128
+MAX_PROCESSES: Final = 128
 """The limit on offices plus relayers in a run with several ledgers.
 
 The run holds five file descriptors for each process, and systems usually allow 1,024.
@@ -57,7 +58,7 @@ class LiveRun(Struct, frozen=True):
     lateness: Lateness
 
 
-class Playable(Protocol):
+class Runnable(Protocol):
     """One run of one scenario. With several ledgers, its trace has the events between the ledgers."""
 
     @property
@@ -79,7 +80,7 @@ class Playable(Protocol):
         ...
 
 
-class PlayedWorld(Playable, Protocol):
+class LedgerWorld(Runnable, Protocol):
     """The run of one ledger."""
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
@@ -87,7 +88,7 @@ class PlayedWorld(Playable, Protocol):
         ...
 
 
-def budget_us(scenario: Scenario, transport: Transport, speed: Speed) -> Micros | None:
+def compute_budget_us(scenario: Scenario, transport: Transport, speed: Speed) -> Micros | None:
     """Compute the wall-time limit of a run: the scenario's budget plus a live run's duration. None means no limit."""
     scenario_budget_us = scenario.budget.wall_time_us
     if scenario_budget_us is None or transport == "simulated" or speed == "max":
@@ -95,7 +96,7 @@ def budget_us(scenario: Scenario, transport: Transport, speed: Speed) -> Micros 
     return scenario_budget_us + round(scenario.duration_us / speed)
 
 
-def worlds_for(
+def build_worlds(
     transport: Transport,
     scenario: Scenario,
     *,
@@ -103,7 +104,7 @@ def worlds_for(
     signatures: Signatures,
     keep_messages: bool,
     speed: Speed,
-) -> tuple[Playable, Mapping[str, PlayedWorld]]:
+) -> tuple[Runnable, Mapping[str, LedgerWorld]]:
     """Build the run for this transport, and return it with the world of each ledger by name.
 
     With a single ledger, the run is that ledger's world and the name is empty. `speed` applies only to live worlds.
@@ -111,7 +112,7 @@ def worlds_for(
     options: dict[str, Any] = {"keep_messages": keep_messages}
     match transport:
         case "simulated":
-            noise = noise_for if scenario.ledgers else noise_for(scenario)
+            noise = build_noise if scenario.ledgers else build_noise(scenario)
             options |= {"signatures": signatures, "noise": noise}
         case "memory":
             from ipchain.live.in_process.event_loop import RunTimeLoop  # noqa: PLC0415 - asyncio, which few runs need
@@ -168,14 +169,14 @@ def _require_numeric_speed(speed: Speed) -> Fraction:
 def _check_number_of_processes(scenario: Scenario) -> None:
     offices = sum(len(ledger.offices) for ledger in scenario.ledgers)
     relayers = sum(link.relayers for link in scenario.links)
-    if offices + relayers > MOST_PROCESSES:
+    if offices + relayers > MAX_PROCESSES:
         raise UsageError(
             f"'{scenario.name}' needs {offices} processes for offices and {relayers} for relayers, and a run may have "
-            f"{MOST_PROCESSES}; play it with '--transport memory'"
+            f"{MAX_PROCESSES}; play it with '--transport memory'"
         )
 
 
-def noise_for(scenario: Scenario) -> "Noise | None":
+def build_noise(scenario: Scenario) -> "Noise | None":
     """Build the object that garbles simulated messages; None if the scenario has no `garble` fault."""
     if not any(fault.kind == "garble" for fault in scenario.faults):
         return None
@@ -184,7 +185,7 @@ def noise_for(scenario: Scenario) -> "Noise | None":
     return Garbling(scenario)
 
 
-def check_plays_live(scenario: Scenario, *, has_bytes: bool) -> None:
+def check_can_run_live(scenario: Scenario, *, has_bytes: bool) -> None:
     """Raise ScenarioError with every fault and step of the scenario that this live run does not support.
 
     `has_bytes` says whether messages travel as encoded frames, which a `garble` fault needs.
@@ -201,7 +202,7 @@ def check_plays_live(scenario: Scenario, *, has_bytes: bool) -> None:
     ]
     if problems:
         raise ScenarioError(problems)
-    for ledger in ledgers_of(scenario):
+    for ledger in split_by_ledger(scenario):
         refuse_simulated_only(ledger)
 
 

@@ -19,27 +19,27 @@ from msgspec import UNSET, Meta, Struct
 from ipchain.gateway.refusals import Refusal
 from ipchain.names import OfficeId
 from ipchain.problems import truncate
-from ipchain.rights.action_fields import action_with, fields_of
+from ipchain.rights.action_fields import build_action, list_action_fields
 from ipchain.rights.actions import VERBS, Action, RoyaltyTerms
 from ipchain.rights.acts import ACTS
-from ipchain.rights.items import FEES, GROUNDS, LARGEST_AMOUNT, ROYALTY
+from ipchain.rights.items import CHALLENGE_GROUNDS, FEES, LARGEST_AMOUNT, ROYALTY
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.parts import ADVERTISE, GRANT
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, real_codes
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_real_offices
 from ipchain.scenario.yaml.money import CURRENCIES
-from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.sentences.reasons import REGISTER_REASONS
 
 Registers = tuple[OfficeId, ...]
 """The offices of a network."""
 
 
-def matching(pattern: str, description: str) -> Any:
+def build_pattern_type(pattern: str, description: str) -> Any:
     """Build the type of a string that fully matches the pattern. Python's `$` would accept a final line break."""
     schema = {"pattern": f"^(?:{pattern})$"}
     return Annotated[str, Meta(pattern=rf"^(?:{pattern})\Z", description=description, extra_json_schema=schema)]
 
 
-def one_of(*words: str) -> Any:
+def build_choice_type(*words: str) -> Any:
     """Build the type of a string that is one of these words."""
     return Annotated[cast("Any", Literal)[words], Meta(description=f"one of {', '.join(words)}")]
 
@@ -56,7 +56,7 @@ _REQUIRED_IF_FALSE: Final = {"answer": ("accept", "reason")}
 """By verb: a boolean field, and the field that is required if it is false."""
 
 
-def read_act(verb: str, raw: bytes, registers: Registers) -> Action:
+def parse_act(verb: str, raw: bytes, registers: Registers) -> Action:
     """Parse and validate the body of a request for this act. Raises Refusal."""
     try:
         document = json.loads(raw, object_pairs_hook=_reject_duplicate_keys, parse_float=_parse_float)
@@ -64,7 +64,7 @@ def read_act(verb: str, raw: bytes, registers: Registers) -> Action:
     except (ValueError, OverflowError, RecursionError) as error:
         raise Refusal(400, "not-json", f"the body cannot be read: {error}", "send one JSON object in UTF-8") from None
 
-    request_type = form_of(verb, registers)
+    request_type = build_request_type(verb, registers)
     try:
         body = msgspec.to_builtins(msgspec.convert(document, request_type), builtin_types=(date,))
     except msgspec.ValidationError as error:
@@ -78,7 +78,7 @@ def read_act(verb: str, raw: bytes, registers: Registers) -> Action:
             raise _build_invalid_refusal(verb, request_type, f"An item is repeated - at `$.{name}`")
 
     values = {name: _CONVERTERS.get(name, _normalise_value)(value) for name, value in body.items()}
-    return action_with(verb, values)
+    return build_action(verb, values)
 
 
 def _list_dependent_fields(verb: str, body: Mapping[str, Any]) -> list[str]:
@@ -95,11 +95,11 @@ def _list_dependent_fields(verb: str, body: Mapping[str, Any]) -> list[str]:
 
 
 @cache
-def form_of(verb: str, registers: Registers) -> type[Struct]:
+def build_request_type(verb: str, registers: Registers) -> type[Struct]:
     """Build the struct type of the request body for this act."""
     required = {"right", *ACTS[verb].required}
     fields: list[Any] = []
-    for name, annotation in fields_of(verb).items():
+    for name, annotation in list_action_fields(verb).items():
         is_required = name in required
         special_type = _build_special_types(registers).get(name)
         field_type = special_type or _build_field_type(annotation, registers, is_required=is_required)
@@ -109,8 +109,8 @@ def form_of(verb: str, registers: Registers) -> type[Struct]:
     return msgspec.defstruct(title, fields, kw_only=True, forbid_unknown_fields=True, module=__name__)
 
 
-def rules_of(verb: str) -> dict[str, Any]:
-    """Express as JSON Schema the dependencies between fields that `read_act` enforces."""
+def build_dependency_schema(verb: str) -> dict[str, Any]:
+    """Express as JSON Schema the dependencies between fields that `parse_act` enforces."""
     schema: dict[str, Any] = {}
     if verb in _DEPENDENT_FIELDS:
         schema["dependentRequired"] = _DEPENDENT_FIELDS[verb]
@@ -133,7 +133,7 @@ def _build_field_type(annotation: Any, registers: Registers, *, is_required: boo
     if annotation is int:
         return Annotated[int, Meta(ge=0, le=10_000, description="a whole number up to 10000")]
     if annotation is OfficeId:
-        return one_of(*sorted(registers))
+        return build_choice_type(*sorted(registers))
     return _Name if is_required else Annotated[str, Meta(description="a text")]
 
 
@@ -150,25 +150,27 @@ def _build_special_types(registers: Registers) -> Mapping[str, Any]:
     def build_pair_list(first: Any, second: Any, example: str) -> Any:
         return _build_list_type(GenericAlias(tuple, (first, second)), f"a pair such as {example}")
 
-    office = one_of(*sorted(registers))
-    currency = one_of(*CURRENCIES)
-    period = matching("[1-9][0-9]{0,3} (day|month|year)s?", "a period such as '3 months'")
+    office = build_choice_type(*sorted(registers))
+    currency = build_choice_type(*CURRENCIES)
+    period = build_pattern_type("[1-9][0-9]{0,3} (day|month|year)s?", "a period such as '3 months'")
     terms = [("amount", _Amount), ("currency", currency), ("every", period)]
     royalty = msgspec.defstruct("Royalty", terms, forbid_unknown_fields=True, module=__name__)
     return {
-        "kind": one_of(*(kind.value for kind in Kind)),
-        "share": matching("1|[1-9][0-9]{0,8}/[1-9][0-9]{0,8}", "a part of the whole right, such as '1/2'"),
-        "field": one_of("words"),
+        "kind": build_choice_type(*(kind.value for kind in Kind)),
+        "share": build_pattern_type("1|[1-9][0-9]{0,8}/[1-9][0-9]{0,8}", "a part of the whole right, such as '1/2'"),
+        "field": build_choice_type("words"),
         "value": _Name,
-        "entry": matching("[0-9a-f]{64}", "the 64 hexadecimal digits of an entry"),
+        "entry": build_pattern_type("[0-9a-f]{64}", "the 64 hexadecimal digits of an entry"),
         "signed_on": Day,
         "day": Day,
-        "reason": one_of(*OF_REGISTERS),
-        "ground": one_of(*GROUNDS),
-        "duty": one_of(*FEES, ROYALTY),
-        "duties": build_pair_list(office, one_of(*FEES), '["DE", "annual-fee"]'),
-        "awaits": build_pair_list(office, one_of(ADVERTISE, GRANT), '["EM", "advertise"]'),
-        "homes": build_pair_list(_Name, one_of(*sorted({*real_codes(), *ALL_INVENTED_CODES})), '["birch", "VE"]'),
+        "reason": build_choice_type(*REGISTER_REASONS),
+        "ground": build_choice_type(*CHALLENGE_GROUNDS),
+        "duty": build_choice_type(*FEES, ROYALTY),
+        "duties": build_pair_list(office, build_choice_type(*FEES), '["DE", "annual-fee"]'),
+        "awaits": build_pair_list(office, build_choice_type(ADVERTISE, GRANT), '["EM", "advertise"]'),
+        "homes": build_pair_list(
+            _Name, build_choice_type(*sorted({*list_real_offices(), *ALL_INVENTED_CODES})), '["birch", "VE"]'
+        ),
         "royalty": Annotated[royalty, Meta(description='{"amount": 1000, "currency": "USD", "every": "3 months"}')],
         "amount": _Amount,
         "currency": currency,

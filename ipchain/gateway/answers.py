@@ -7,11 +7,11 @@ from msgspec import Struct
 
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND
-from ipchain.node.control_messages import BlockTold, EntryTold, MemberTold, RightTold
+from ipchain.node.control_messages import BlockInfo, MemberInfo, RegisterEntryInfo, RightTold
 from ipchain.office.used_references import ListedEntry
-from ipchain.rights.entry_reader import read
+from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.view import LicenceView
-from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
+from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
 
 
 class Entry(Struct, frozen=True):
@@ -36,9 +36,9 @@ class Entry(Struct, frozen=True):
     @classmethod
     def of(cls, listed: ListedEntry) -> Self:
         """Convert an entry as the office lists it."""
-        parsed = read(SignedTransaction(listed.body, b""))
+        parsed = parse_entry(SignedTransaction(listed.body, b""))
         reason = listed.reason
-        message = str(OF_REGISTERS.get(reason) or OF_VOTES.get(reason) or "") if reason else ""
+        message = str(REGISTER_REASONS.get(reason) or VOTE_REASONS.get(reason) or "") if reason else ""
         is_in_block = bool(listed.height)
         return cls(
             office=parsed.signer,
@@ -64,7 +64,7 @@ class Block(Struct, frozen=True):
     entries: list[Entry]
 
     @classmethod
-    def of(cls, told: BlockTold) -> Self:
+    def of(cls, told: BlockInfo) -> Self:
         """Convert the office's reply about a block."""
         header = told.header
         entries = [Entry.of(listed) for listed in told.entries]
@@ -107,7 +107,7 @@ class Right(Struct, frozen=True):
     nice_classes: tuple[int, ...]
     origin: str
     owners: list[Owner]
-    registers: tuple[EntryTold, ...]
+    registers: tuple[RegisterEntryInfo, ...]
     awaiting: tuple[str, ...]
     frozen_at: tuple[str, ...]
     licences: tuple[LicenceView, ...]
@@ -156,4 +156,4 @@ class Status(Struct, frozen=True):
     height: int
     waiting: int
     leader: str | None
-    members: tuple[MemberTold, ...]
+    members: tuple[MemberInfo, ...]

@@ -7,9 +7,9 @@ from typing import Any
 
 from msgspec import json
 
-from ipchain.gateway.acts import Registers, form_of, rules_of
-from ipchain.gateway.refusals import PROBLEM, Problem
-from ipchain.gateway.routes import PARAMETERS, REQUIRED, ROUTES, Route
+from ipchain.gateway.acts import Registers, build_dependency_schema, build_request_type
+from ipchain.gateway.refusals import PROBLEM_MEDIA_TYPE, Problem
+from ipchain.gateway.routes import PARAMETERS, REQUIRED_PARAMETERS, ROUTES, Route
 from ipchain.rights.actions import VERBS
 from ipchain.version import VERSION
 
@@ -17,7 +17,7 @@ from ipchain.version import VERSION
 @cache
 def openapi(registers: Registers, *, reads_need_token: bool) -> dict[str, Any]:
     """Build the document for a network of these offices."""
-    request_types = {verb: form_of(verb, registers) for verb in VERBS}
+    request_types = {verb: build_request_type(verb, registers) for verb in VERBS}
     response_types = (body_type for route in ROUTES for body_type in route.answers.values() if body_type)
     types = [Problem, *response_types, *request_types.values(), *PARAMETERS.values()]
     references, schemas = json.schema_components(types, ref_template="#/components/schemas/{name}")
@@ -26,7 +26,7 @@ def openapi(registers: Registers, *, reads_need_token: bool) -> dict[str, Any]:
 
     def describe_operation(route: Route, operation_id: str, request_type: Any) -> dict[str, Any]:
         content = {media: {"schema": schema_by_type[body_type]} for media, body_type in route.answers.items()}
-        problem = {"description": "An error.", "content": {PROBLEM: {"schema": schema_by_type[Problem]}}}
+        problem = {"description": "An error.", "content": {PROBLEM_MEDIA_TYPE: {"schema": schema_by_type[Problem]}}}
         operation: dict[str, Any] = {
             "operationId": operation_id,
             "description": inspect.getdoc(route.handle),
@@ -49,7 +49,7 @@ def openapi(registers: Registers, *, reads_need_token: bool) -> dict[str, Any]:
 
     for verb, request_type in request_types.items():
         first_sentence = str(VERBS[verb].__doc__).partition(".")[0] + "."
-        schemas[request_type.__name__] |= {"description": first_sentence, **rules_of(verb)}
+        schemas[request_type.__name__] |= {"description": first_sentence, **build_dependency_schema(verb)}
 
     description = "One office of a network of ipchain. Simulated law, no legal effect."
     return {
@@ -69,5 +69,5 @@ def _describe_parameters(route: Route, schema_by_type: dict[Any, Any]) -> list[d
     for name in route.parameters:
         location = "header" if name[0].isupper() else "query"
         schema = schema_by_type[PARAMETERS[name]]
-        parameters.append({"name": name, "in": location, "required": name in REQUIRED, "schema": schema})
+        parameters.append({"name": name, "in": location, "required": name in REQUIRED_PARAMETERS, "schema": schema})
     return parameters

@@ -11,32 +11,32 @@ from starlette.responses import HTMLResponse, Response
 
 from ipchain.gateway.answers import Block, Entry, Right, Status
 from ipchain.gateway.refusals import Problem
-from ipchain.gateway.routes import Call, search, status_of
+from ipchain.gateway.routes import Call, fetch_status, search_rights
 from ipchain.node.control_client import ControlClient
-from ipchain.node.control_messages import BlockTold, MemberTold
+from ipchain.node.control_messages import BlockInfo, MemberInfo
 from ipchain.office.used_references import ListedEntry
-from ipchain.report.data.entry import details_of
-from ipchain.report.document.blocks import AuthorText, Content, Paragraph, Span, Table, add_notes, badge
+from ipchain.report.data.entry import decode_entry_details
+from ipchain.report.document.blocks import AuthorText, Content, Paragraph, Span, Table, add_notes, build_badge
 from ipchain.report.document.html import Html
-from ipchain.report.page.frame import bare
-from ipchain.report.page.rights import action_said
-from ipchain.report.page.story import outcome_of
+from ipchain.report.page.frame import render_bare_page
+from ipchain.report.page.rights import describe_action
+from ipchain.report.page.story import classify_outcome
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.actions import ALL_VERBS
-from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, language_tag
-from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
+from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, get_language_tag
+from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
 
 NEWEST_ENTRIES: Final = 30
 NEWEST_BLOCKS: Final = 100
-MOST_FOUND: Final = 20
+MAX_SEARCH_RESULTS: Final = 20
 
-_EntryInBlock = tuple[BlockTold, ListedEntry]
+_EntryInBlock = tuple[BlockInfo, ListedEntry]
 
 
-async def page(call: Call) -> Response:
+async def serve_page(call: Call) -> Response:
     """Serve the page. Its script refreshes it by fetching it again without the search."""
     say = _choose_localizer(call.request)
-    status = await status_of(call.office)
+    status = await fetch_status(call.office)
     query = call.given.get("q", "").strip()
     search_results = await _build_search_results(call, query, say) if query else None
     newest = await _fetch_newest_entries(call.office)
@@ -60,7 +60,7 @@ async def page(call: Call) -> Response:
 
 async def _build_search_results(call: Call, query: str, say: SectionLocalizer) -> Content:
     """Search for rights. A right whose name is exactly the query comes first."""
-    matches, next_offset = await search(call, 0, MOST_FOUND)
+    matches, next_offset = await search_rights(call, 0, MAX_SEARCH_RESULTS)
     exact_match = await call.office.read(query, call.on)
     rights = {match.view.right: Right.of(match) for match in (exact_match, *matches) if match.view}
     note = say("first-found", count=len(rights)) if next_offset else ""
@@ -69,7 +69,7 @@ async def _build_search_results(call: Call, query: str, say: SectionLocalizer) -
     return _build_rights_table(list(rights.values()), say), Paragraph(note, "note")
 
 
-def page_of_problem(request: Request, office: str, problem: Problem) -> Response:
+def render_problem_page(request: Request, office: str, problem: Problem) -> Response:
     """Render the page that is shown while the office does not respond."""
     say = _choose_localizer(request)
     response = _render_page(
@@ -83,8 +83,8 @@ def _render_page(say: SectionLocalizer, office: str, **facts: object) -> Respons
     draw = Html(say.language, ENGLISH).draw
     styles = ("page/assets/page.css", "page/assets/network.css")
     scripts = ("page/assets/network.js",)
-    context = {"say": say, "draw": draw, "office": office, "language": language_tag(say.language), **facts}
-    return HTMLResponse(bare("network.html.j2", styles, scripts, is_served=True, **context))
+    context = {"say": say, "draw": draw, "office": office, "language": get_language_tag(say.language), **facts}
+    return HTMLResponse(render_bare_page("network.html.j2", styles, scripts, is_served=True, **context))
 
 
 def _choose_localizer(request: Request) -> SectionLocalizer:
@@ -106,17 +106,17 @@ async def _fetch_newest_entries(office: ControlClient) -> list[_EntryInBlock]:
 
 
 def _build_members_table(status: Status, say: SectionLocalizer) -> Table:
-    def describe_role(member: MemberTold) -> str:
+    def describe_role(member: MemberInfo) -> str:
         roles = {"leader": member.office == status.leader, "this-office": member.office == status.office}
         return say.list(say(key) for key, has_role in roles.items() if has_role)
 
-    def describe_progress(member: MemberTold) -> Content:
+    def describe_progress(member: MemberInfo) -> Content:
         if not member.answers:
-            return badge("stop", say("silent"))
+            return build_badge("stop", say("silent"))
         if member.height is None:
-            return badge("wait", say("unreported"))
+            return build_badge("wait", say("unreported"))
         behind = status.height - member.height
-        return badge("wait", say("behind", count=behind)) if behind > 0 else badge("good", say("level"))
+        return build_badge("wait", say("behind", count=behind)) if behind > 0 else build_badge("good", say("level"))
 
     return say.table(
         "members",
@@ -134,16 +134,18 @@ def _build_entries_table(newest: Sequence[_EntryInBlock], say: SectionLocalizer)
     rows: list[Sequence[Content]] = []
     for block, listed in newest:
         entry = Entry.of(listed)
-        details, _ = details_of(listed.body)
-        action = action_said(entry.act, details, of_rights) if entry.act in ALL_VERBS else say("other", act=entry.act)
-        key, tone = outcome_of(entry.state)
-        reason = OF_REGISTERS.get(entry.reason) or OF_VOTES.get(entry.reason)
-        time = Block.of(BlockTold(block.header, ())).time
+        details, _ = decode_entry_details(listed.body)
+        action = (
+            describe_action(entry.act, details, of_rights) if entry.act in ALL_VERBS else say("other", act=entry.act)
+        )
+        key, tone = classify_outcome(entry.state)
+        reason = REGISTER_REASONS.get(entry.reason) or VOTE_REASONS.get(entry.reason)
+        time = Block.of(BlockInfo(block.header, ())).time
 
         block_cell = add_notes(say.number(listed.height), Span(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time"))
         right_cell = _build_right_cell(entry.right, details.words) if entry.right else ""
         action_cell = of_rights("attempt", did=action) if entry.state == "refused" else action
-        result_cell = add_notes(badge(tone, say(key)), reason and reason.text(say.language))
+        result_cell = add_notes(build_badge(tone, say(key)), reason and reason.text(say.language))
         rows.append((block_cell, entry.office, right_cell, action_cell, result_cell))
     head = (say("block"), say("rights.head-office"), say("right"), say("rights.head-did"), say("rights.head-result"))
     return Table(head, rows, "entries", say("entries"))

@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from ipchain.errors import IpchainError
 
-PROBLEM: Final = "application/problem+json"
+PROBLEM_MEDIA_TYPE: Final = "application/problem+json"
 
 _HEADERS: Final = {
     401: {"WWW-Authenticate": 'Bearer realm="ipchain"'},
@@ -37,4 +37,6 @@ class Refusal(IpchainError):
 
     def response(self) -> Response:
         """Build the HTTP response for the client."""
-        return Response(json.encode(self.problem), self.problem.status, _HEADERS.get(self.problem.status), PROBLEM)
+        return Response(
+            json.encode(self.problem), self.problem.status, _HEADERS.get(self.problem.status), PROBLEM_MEDIA_TYPE
+        )

@@ -17,22 +17,22 @@ from starlette.requests import Request
 from starlette.responses import Response, StreamingResponse
 
 from ipchain.errors import IpchainError, UsageError
-from ipchain.gateway.acts import Day, matching, read_act
+from ipchain.gateway.acts import Day, build_pattern_type, parse_act
 from ipchain.gateway.answers import Block, Blocks, Entry, Right, Rights, Status
 from ipchain.gateway.link import OfficeLink
 from ipchain.gateway.refusals import Refusal
 from ipchain.interop import certificate_file
 from ipchain.interop.consortium_keys import read_keys
 from ipchain.names import RightId
-from ipchain.node.certifying import certificate_from, with_voucher_of
+from ipchain.node.certifying import add_member_voucher, request_certificate
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import RightTold
-from ipchain.node.control_readings import MOST_ITEMS
-from ipchain.node.status_page import ailment
-from ipchain.office.mempool import MOST_BODY_BYTES
-from ipchain.office.state import is_entry_of
+from ipchain.node.control_readings import MAX_ITEMS
+from ipchain.node.status_page import describe_health_problem
+from ipchain.office.mempool import MAX_BODY_BYTES
+from ipchain.office.state import is_entry_for_request
 from ipchain.problems import truncate
-from ipchain.register_files.st96 import as_st96
+from ipchain.register_files.st96 import export_st96
 from ipchain.rights.actions import VERBS
 from ipchain.rights.legal_profile import Kind
 
@@ -42,7 +42,7 @@ XML: Final = "application/xml"
 TEXT: Final = "text/plain"
 EVENTS: Final = "text/event-stream"
 
-LONGEST_WAIT_S: Final = 30
+MAX_WAIT_S: Final = 30
 PING_S: Final = 10
 BODY_TIMEOUT_S: Final = 10
 
@@ -50,13 +50,13 @@ _KEY: Final = "[A-Za-z0-9][A-Za-z0-9._:-]{0,127}"
 _Position = Annotated[int, Meta(ge=0, le=10**15, description="a whole number from 0")]
 
 PARAMETERS: Final[Mapping[str, Any]] = {
-    "Idempotency-Key": matching(
+    "Idempotency-Key": build_pattern_type(
         f'{_KEY}|"{_KEY}"', "a new name for each filing: up to 128 letters, digits and . _ : -"
     ),
-    "Prefer": Annotated[str, Meta(description=f"wait=N, to wait up to {LONGEST_WAIT_S} seconds for the result")],
-    "Last-Event-ID": matching("[0-9]{1,15}", "the height of the last block that was received"),
+    "Prefer": Annotated[str, Meta(description=f"wait=N, to wait up to {MAX_WAIT_S} seconds for the result")],
+    "Last-Event-ID": build_pattern_type("[0-9]{1,15}", "the height of the last block that was received"),
     "on": Day,
-    "limit": Annotated[int, Meta(ge=1, le=MOST_ITEMS, description=f"a whole number from 1 to {MOST_ITEMS}")],
+    "limit": Annotated[int, Meta(ge=1, le=MAX_ITEMS, description=f"a whole number from 1 to {MAX_ITEMS}")],
     "offset": _Position,
     "from": _Position,
     "q": Annotated[str, Meta(description="a part of a right's name, words, owner or number")],
@@ -66,7 +66,7 @@ PARAMETERS: Final[Mapping[str, Any]] = {
 }
 """The type of every parameter. Names that begin with a capital letter are headers; the others are in the query."""
 
-REQUIRED: Final = frozenset({"Idempotency-Key"})
+REQUIRED_PARAMETERS: Final = frozenset({"Idempotency-Key"})
 
 
 class Call(NamedTuple):
@@ -86,7 +86,7 @@ class Call(NamedTuple):
     def wait_s(self) -> int:
         """How many seconds the client prefers to wait (RFC 7240), up to the gateway's limit."""
         match = re.search(r'\bwait *= *"?([0-9]{1,9})', self.given.get("Prefer", ""), re.IGNORECASE)
-        return min(int(match[1]), LONGEST_WAIT_S) if match else 0
+        return min(int(match[1]), MAX_WAIT_S) if match else 0
 
     async def body(self, most_bytes: int) -> bytes:
         """Read the body. Raises Refusal as soon as it is too long or too slow."""
@@ -123,7 +123,7 @@ def prefers(request: Request, media: str) -> bool:
     return qualities.get(media, 0) > max(qualities.get(JSON, 0), qualities.get("text/html", 0))
 
 
-def reply(value: object, status: int = 200, headers: Mapping[str, str] | None = None) -> Response:
+def build_json_response(value: object, status: int = 200, headers: Mapping[str, str] | None = None) -> Response:
     """Build a response with the value as one line of JSON."""
     return Response(json.encode(value) + b"\n", status, headers, JSON)
 
@@ -134,11 +134,11 @@ async def file(call: Call) -> Response:
     key = call.given["Idempotency-Key"].strip('"')
     if verb not in VERBS:
         raise Refusal(404, "unknown-act", f"there is no act '{truncate(verb)}'", f"use one of {', '.join(VERBS)}")
-    action = read_act(verb, await call.body(MOST_BODY_BYTES), call.link.registers)
+    action = parse_act(verb, await call.body(MAX_BODY_BYTES), call.link.registers)
 
     submission = await call.office.hand_in(call.on, key, action)
     if submission.refusal == "too-long" and not submission.is_in:
-        raise Refusal(413, submission.refusal, f"a signed entry has at most {MOST_BODY_BYTES:,} bytes", "shorten it")
+        raise Refusal(413, submission.refusal, f"a signed entry has at most {MAX_BODY_BYTES:,} bytes", "shorten it")
 
     listed = None
     if submission.is_in:
@@ -147,18 +147,18 @@ async def file(call: Call) -> Response:
     if listed is None:
         code = submission.refusal or "not-taken"
         raise Refusal(503, code, "the office cannot take it now", "repeat the request later")
-    if not is_entry_of(action, listed.body):
+    if not is_entry_for_request(action, listed.body):
         remedy = f"use a new key; {API}/filings/{key} shows the first request"
         raise Refusal(409, "key-reused", f"another request has the key '{key}', so this one is not entered", remedy)
 
-    return reply(Entry.of(listed), 200 if listed.height else 202, {"Location": f"{API}/filings/{key}"})
+    return build_json_response(Entry.of(listed), 200 if listed.height else 202, {"Location": f"{API}/filings/{key}"})
 
 
 async def filing(call: Call) -> Response:
     """What became of the filing with this key. 404: the office has not stored it."""
     key = call.request.path_params["key"]
     if listed := await call.office.read_filing(key, call.wait_s):
-        return reply(Entry.of(listed))
+        return build_json_response(Entry.of(listed))
     raise Refusal(404, "unknown", f"the office has no filing '{truncate(key)}'", "send it again with the same key")
 
 
@@ -169,7 +169,7 @@ async def right(call: Call) -> Response:
     if lookup.view is None:
         raise Refusal(404, "unknown-right", f"there is no right '{truncate(name)}'", f"search: {API}/rights?q=TEXT")
     if not prefers(call.request, XML):
-        return reply(Right.of(lookup))
+        return build_json_response(Right.of(lookup))
     if document := await _export_st96(call, [Right.of(lookup)]):
         return Response(document, media_type=XML)
     raise Refusal(406, "no-st96", "it is not in this office's register, or ST.96 lacks its kind", f"accept {JSON}")
@@ -180,7 +180,7 @@ async def rights(call: Call) -> Response:
 
     As ST.96 a page has those of one `kind` in this office's register, and is 204 without any; `Link` names the next.
     """
-    matches, next_offset = await search(call, call.given.get("offset", 0), call.given.get("limit", 100))
+    matches, next_offset = await search_rights(call, call.given.get("offset", 0), call.given.get("limit", 100))
     kind = call.given.get("kind")
     items = [Right.of(match) for match in matches if match.view and (kind is None or kind is match.view.kind)]
 
@@ -191,12 +191,12 @@ async def rights(call: Call) -> Response:
         headers["Link"] = f'<{next_url}>; rel="next"'
 
     if not prefers(call.request, XML):
-        return reply(Rights(items, next_url), 200, headers)
+        return build_json_response(Rights(items, next_url), 200, headers)
     document = await _export_st96(call, items)
     return Response(document, 200, headers, XML) if document else Response(None, 204, headers)
 
 
-async def search(call: Call, offset: int | None, limit: int) -> tuple[list[RightTold], int | None]:
+async def search_rights(call: Call, offset: int | None, limit: int) -> tuple[list[RightTold], int | None]:
     """Find up to `limit` rights that match the parameter `q`. Return them and the next offset, None at the end."""
     matches: list[RightTold] = []
     while offset is not None and len(matches) < limit:
@@ -209,7 +209,7 @@ async def search(call: Call, offset: int | None, limit: int) -> tuple[list[Right
 async def _export_st96(call: Call, items: list[Right]) -> bytes:
     """Export these rights as one WIPO ST.96 document; empty if none of them can be exported."""
     page = await call.office.read_extracts(call.on, [RightId(item.right) for item in items])
-    files = as_st96(page.extracts, page.on, {}).files
+    files = export_st96(page.extracts, page.on, {}).files
     if len(files) > 1:
         raise Refusal(
             406, "several-kinds", "a document of ST.96 has one kind of right", "add kind=trade-mark or another"
@@ -221,23 +221,23 @@ async def certificate(call: Call) -> Response:
     """A certificate of the newest entry on a right, with the vouchers of the members on this computer."""
     try:
         right_id = call.request.path_params["right"]
-        issued, _ = await certificate_from(call.link.data, right_id, call.given.get("goods", ""))
+        issued, _ = await request_certificate(call.link.data, right_id, call.given.get("goods", ""))
     except UsageError:
         detail = "the office has no such right or goods, or no key to sign with"
         raise Refusal(404, "no-certificate", detail, f"see {API}/rights and {API}/status") from None
-    return Response(certificate_file.certificate_text(issued), media_type=TEXT)
+    return Response(certificate_file.format_certificate(issued), media_type=TEXT)
 
 
 async def vouch(call: Call) -> Response:
     """Add this office's voucher to a certificate of another member. 409: it does not confirm that file."""
-    body = await call.body(certificate_file.MOST_BYTES)
+    body = await call.body(certificate_file.MAX_FILE_BYTES)
     known_keys = read_keys(await call.office.keys_file())
     try:
-        vouched = await with_voucher_of(call.office, certificate_file.read_certificate(body), known_keys)
+        vouched = await add_member_voucher(call.office, certificate_file.read_certificate(body), known_keys)
     except (UsageError, certificate_file.NotRead) as error:
         remedy = "send the certificate as it was issued; 'ipchain verify' says what is wrong with it"
         raise Refusal(409, "not-vouched", str(error), remedy) from None
-    return Response(certificate_file.certificate_text(vouched), media_type=TEXT)
+    return Response(certificate_file.format_certificate(vouched), media_type=TEXT)
 
 
 async def keys(call: Call) -> Response:
@@ -257,7 +257,7 @@ async def blocks(call: Call) -> Response:
     limit = call.given.get("limit", 100)
     page = await call.office.read_blocks(first_height, limit, call.wait_s)
     next_url = f"{API}/blocks?from={first_height + len(page.blocks)}&limit={limit}"
-    return reply(Blocks([Block.of(block) for block in page.blocks], next_url))
+    return build_json_response(Blocks([Block.of(block) for block in page.blocks], next_url))
 
 
 async def _find_first_height(call: Call) -> int:
@@ -280,7 +280,7 @@ async def _stream_blocks(link: OfficeLink, next_height: int) -> AsyncIterator[by
         page = None
         with suppress(IpchainError):
             client = await link.client()
-            page = await client.read_blocks(next_height, MOST_ITEMS, PING_S)
+            page = await client.read_blocks(next_height, MAX_ITEMS, PING_S)
 
         new_blocks = page.blocks if page else ()
         for block in new_blocks:
@@ -293,10 +293,10 @@ async def _stream_blocks(link: OfficeLink, next_height: int) -> AsyncIterator[by
 
 async def status(call: Call) -> Response:
     """The health of the office, and how far each member is as it sees them."""
-    return reply(await status_of(call.office))
+    return build_json_response(await fetch_status(call.office))
 
 
-async def status_of(office: ControlClient) -> Status:
+async def fetch_status(office: ControlClient) -> Status:
     """Fetch the office's own status and its view of the network."""
     standing = await office.standing()
     membership = await office.members()
@@ -304,7 +304,7 @@ async def status_of(office: ControlClient) -> Status:
         network=membership.network,
         model=membership.model,
         office=standing.office,
-        ailment=ailment(standing),
+        ailment=describe_health_problem(standing),
         height=standing.height,
         waiting=standing.waiting,
         leader=standing.leader,

@@ -25,35 +25,35 @@ from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 from ipchain.errors import ComputerError
 from ipchain.gateway.link import OfficeLink
 from ipchain.gateway.openapi import openapi
-from ipchain.gateway.page import page, page_of_problem
+from ipchain.gateway.page import render_problem_page, serve_page
 from ipchain.gateway.refusals import Refusal
 from ipchain.gateway.routes import (
     API,
     EVENTS,
-    LONGEST_WAIT_S,
+    MAX_WAIT_S,
     PARAMETERS,
-    REQUIRED,
+    REQUIRED_PARAMETERS,
     ROUTES,
     Call,
     Route,
+    build_json_response,
     prefers,
-    reply,
 )
 from ipchain.node.control_client import OfficeGone, RequestRefused
-from ipchain.node.listening import Connections
+from ipchain.node.listening import ConnectionLimiter
 from ipchain.node.wire.rate_limit import Bucket, Rate
 from ipchain.problems import truncate
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
-MOST_OPEN: Final = {"requests": 200, "streams": 32}
+MAX_OPEN: Final = {"requests": 200, "streams": 32}
 """The limits on concurrent requests and streams.
 
 They apply separately to clients with and without the token, so that anonymous clients cannot shut out the others.
 """
 
-MOST_CONNECTIONS: Final = 512
-MOST_HEAD_BYTES: Final = 16 * 1024
-OFFICE_TIMEOUT_S: Final = LONGEST_WAIT_S + 10
+MAX_CONNECTIONS: Final = 512
+MAX_HEAD_BYTES: Final = 16 * 1024
+OFFICE_TIMEOUT_S: Final = MAX_WAIT_S + 10
 
 _READ_METHODS: Final = frozenset({"GET", "HEAD"})
 _HEADERS: Final = {"Cache-Control": "no-store", "X-Content-Type-Options": "nosniff", "X-Frame-Options": "DENY"}
@@ -67,7 +67,7 @@ def serve(link: OfficeLink, listener: socket.socket, token: str, rate: int) -> N
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=not _is_loopback(listener.getsockname()[0])),
         http=_Connection,
-        h11_max_incomplete_event_size=MOST_HEAD_BYTES,
+        h11_max_incomplete_event_size=MAX_HEAD_BYTES,
         ws="none",
         lifespan="off",
         proxy_headers=False,
@@ -95,7 +95,7 @@ class Gateway:
         routes = (
             *ROUTES,
             Route(f"{API}/openapi.json", self._serve_openapi, (), {}),
-            Route("/", page, ("q", "lang"), {}),
+            Route("/", serve_page, ("q", "lang"), {}),
         )
         handlers = {HTTPException: _handle_unknown_route, Exception: _handle_internal_error}
         self._app = Starlette(routes=list(map(self._build_route, routes)), exception_handlers=handlers)
@@ -140,17 +140,17 @@ class Gateway:
         bucket.take(1)
 
         head = (request.scope["path"], request.scope["query_string"], *chain.from_iterable(request.headers.raw))
-        if sum(map(len, head)) > MOST_HEAD_BYTES:
+        if sum(map(len, head)) > MAX_HEAD_BYTES:
             return Refusal(
-                431, "too-long", f"address and headers have at most {MOST_HEAD_BYTES:,} bytes", "shorten them"
+                431, "too-long", f"address and headers have at most {MAX_HEAD_BYTES:,} bytes", "shorten them"
             )
 
         if not has_token and self._needs_token(request):
             remedy = "send 'Authorization: Bearer TOKEN', with the content of the gateway's token file"
             return Refusal(401, "token", "this request needs the token", remedy)
-        if self._open_counts[has_token, category] >= MOST_OPEN[category]:
+        if self._open_counts[has_token, category] >= MAX_OPEN[category]:
             return Refusal(
-                429, f"open-{category}", f"{MOST_OPEN[category]} {category} are open", "close one, or repeat later"
+                429, f"open-{category}", f"{MAX_OPEN[category]} {category} are open", "close one, or repeat later"
             )
         return None
 
@@ -178,8 +178,8 @@ class Gateway:
                 detail = f"the office has not answered for {OFFICE_TIMEOUT_S} s"
                 refusal = Refusal(503, "office-silent", detail, _RETRY_REMEDY)
 
-            if route.handle is page and refusal.problem.status == 503:
-                return page_of_problem(request, self._link.code, refusal.problem)
+            if route.handle is serve_page and refusal.problem.status == 503:
+                return render_problem_page(request, self._link.code, refusal.problem)
             return refusal.response()
 
         app_route = routing.Route(route.path, answer, methods=["POST" if route.takes else "GET"])
@@ -187,7 +187,7 @@ class Gateway:
         return app_route
 
     async def _serve_openapi(self, _call: Call) -> Response:
-        return reply(openapi(self._link.registers, reads_need_token=self._reads_need_token))
+        return build_json_response(openapi(self._link.registers, reads_need_token=self._reads_need_token))
 
 
 def _parse_parameters(request: Request, names: tuple[str, ...]) -> dict[str, Any]:
@@ -203,7 +203,7 @@ def _parse_parameters(request: Request, names: tuple[str, ...]) -> dict[str, Any
         texts = source.getlist(name)
         if name == "Prefer":  # a list, which may come in several lines (RFC 7240)
             texts = [",".join(texts)]
-        if texts or name in REQUIRED:
+        if texts or name in REQUIRED_PARAMETERS:
             parameters[name] = _parse_parameter(name, texts)
     return parameters
 
@@ -259,7 +259,7 @@ def _is_loopback(address: str) -> bool:
 class _Connection(H11Protocol):
     """An HTTP connection. One beyond the limit evicts an idle one, if possible one that never sent a request."""
 
-    _slots: ClassVar = Connections(MOST_CONNECTIONS)
+    _slots: ClassVar = ConnectionLimiter(MAX_CONNECTIONS)
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
@@ -272,7 +272,7 @@ class _Connection(H11Protocol):
     def send_400_response(self, msg: str) -> None:
         """Respond to a request that the HTTP parser rejects, in the same format as to every other error."""
         remedy = (
-            f"percent-encode blanks and other letters in the address; keep the head within {MOST_HEAD_BYTES:,} bytes"
+            f"percent-encode blanks and other letters in the address; keep the head within {MAX_HEAD_BYTES:,} bytes"
         )
         response = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).response()
         headers = b"".join(b"%b: %b\r\n" % header for header in response.raw_headers)

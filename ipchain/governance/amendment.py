@@ -41,7 +41,7 @@ from ipchain.governance.plugin_rule import PluginRule
 from ipchain.names import OfficeId
 
 
-def amended(constitution: Constitution, content: Content) -> Constitution:
+def amend_constitution(constitution: Constitution, content: Content) -> Constitution:
     """Return the constitution with the motion's change applied, or unchanged if the motion does not concern it.
 
     Raises a GovernanceError for an invalid result, such as an unreachable quota or votes for a non-member.
@@ -61,7 +61,7 @@ def amended(constitution: Constitution, content: Content) -> Constitution:
             assert_never(content)
 
 
-def refounded(constitution: Constitution, members: tuple[OfficeId, ...]) -> Constitution:
+def refound_constitution(constitution: Constitution, members: tuple[OfficeId, ...]) -> Constitution:
     """Return the constitution with exactly these members, and all other offices as observers.
 
     If the new members cannot meet the existing rules, for example without the lead office, the defaults replace them.

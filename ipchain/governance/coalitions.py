@@ -17,10 +17,10 @@ from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import Game
 from ipchain.names import OfficeId
 
-MOST_STEPS: Final = 5_000_000
+MAX_STEPS: Final = 5_000_000
 """The limit on additions of packed numbers: table cells times players."""
 
-MOST_BYTES: Final = 64_000_000
+MAX_TABLE_BYTES: Final = 64_000_000
 """The limit on the size of a full table."""
 
 
@@ -42,7 +42,7 @@ class Packing:
 
     def most_cells(self, players: int) -> int:
         """Compute how many cells a table for this many players (>= 1) may have within the time and memory limits."""
-        return min(MOST_STEPS // players, MOST_BYTES // (self._slot_bytes * (players + 1)))
+        return min(MAX_STEPS // players, MAX_TABLE_BYTES // (self._slot_bytes * (players + 1)))
 
     @property
     def one_more(self) -> int:
@@ -82,7 +82,7 @@ class Packing:
 # and counting coalitions is counting bits.
 
 
-MOST_MEMBERS: Final = 20
+MAX_ENUMERATED_PLAYERS: Final = 20
 """2^20 coalitions take a second or two and some tens of megabytes; each further player doubles both."""
 
 
@@ -94,25 +94,27 @@ def enumerate_coalitions(
     A swing is a losing coalition that wins if the player joins it. `votes[j][t]` are the votes of player j under
     threshold t, and `needed[t]` the votes that it requires. All thresholds must be met.
     """
-    assert len(players) <= MOST_MEMBERS
-    winning = winning_map(votes, needed)
-    size_bitsets = size_maps(len(players))
+    assert len(players) <= MAX_ENUMERATED_PLAYERS
+    winning = build_winning_bitset(votes, needed)
+    size_bitsets = build_size_bitsets(len(players))
     all_coalitions = sum(size_bitsets)
     losing = all_coalitions ^ winning
 
     swings = {}
     for index, player in enumerate(players):
-        winning_with_player = (winning >> (1 << index)) & without_map(index, all_coalitions)
+        winning_with_player = (winning >> (1 << index)) & build_bitset_without(index, all_coalitions)
         swings[player] = _count_by_size(winning_with_player & losing, size_bitsets, packing)
     return _count_by_size(winning, size_bitsets, packing), swings
 
 
-def minimal_maps(votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: Packing, *, blocking: bool) -> int:
+def enumerate_minimal_coalitions(
+    votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: Packing, *, blocking: bool
+) -> int:
     """Count the minimal winning (or blocking) coalitions by size, packed. At most MOST_MEMBERS players."""
-    assert len(votes) <= MOST_MEMBERS
-    size_bitsets = size_maps(len(votes))
+    assert len(votes) <= MAX_ENUMERATED_PLAYERS
+    size_bitsets = build_size_bitsets(len(votes))
     all_coalitions = sum(size_bitsets)
-    sufficient = winning_map(votes, needed)
+    sufficient = build_winning_bitset(votes, needed)
     if blocking:
         # A coalition blocks if its complement loses. The complement of c is the last coalition minus c, so reversing
         # the bitset gives the coalitions whose complement wins.
@@ -121,11 +123,11 @@ def minimal_maps(votes: Sequence[tuple[int, ...]], needed: Sequence[int], packin
 
     non_minimal = 0
     for index in range(len(votes)):
-        non_minimal |= (sufficient & without_map(index, all_coalitions)) << (1 << index)
+        non_minimal |= (sufficient & build_bitset_without(index, all_coalitions)) << (1 << index)
     return _count_by_size(sufficient & ~non_minimal, size_bitsets, packing)
 
 
-def winning_map(votes: Sequence[tuple[int, ...]], needed: Sequence[int]) -> int:
+def build_winning_bitset(votes: Sequence[tuple[int, ...]], needed: Sequence[int]) -> int:
     """Build the bitset of the coalitions that meet every threshold."""
     winning = (1 << (1 << len(votes))) - 1
     for threshold, quota in enumerate(needed):
@@ -138,7 +140,7 @@ def winning_map(votes: Sequence[tuple[int, ...]], needed: Sequence[int]) -> int:
     return winning
 
 
-def size_maps(players: int) -> list[int]:
+def build_size_bitsets(players: int) -> list[int]:
     """Build, for each size from 0 to `players`, the bitset of the coalitions of that size."""
     bitsets = [1]
     for index in range(players):
@@ -148,7 +150,7 @@ def size_maps(players: int) -> list[int]:
     return bitsets
 
 
-def without_map(index: int, all_coalitions: int) -> int:
+def build_bitset_without(index: int, all_coalitions: int) -> int:
     """Build the bitset of the coalitions without this player: alternating runs of 2^index ones and zeros."""
     return all_coalitions // (1 + (1 << (1 << index)))
 
@@ -176,7 +178,7 @@ class Parted(Struct, frozen=True):
     idle: tuple[OfficeId, ...]
 
 
-def parted(game: Game) -> Parted:
+def decompose_game(game: Game) -> Parted:
     """Decompose the game. A coalition wins when it holds all veto players and wins in every part.
 
     The thresholds shrink by the votes of the veto players, and are dropped when they reach 0. The rest splits into
@@ -236,23 +238,23 @@ def _build_part(game: Game, players: tuple[OfficeId, ...], indices: list[int], n
     return Part(players, tuple(zip(*columns, strict=True)), tuple(quotas))
 
 
-def minimal_winning(game: Game) -> tuple[int, ...]:
+def count_minimal_winning(game: Game) -> tuple[int, ...]:
     """Count, for each size from 0 to n, the winning coalitions that lose if any one member leaves.
 
     Raises GameTooLarge if a part is too large both for counting by sums and for enumeration.
     """
-    decomposition = parted(game)
+    decomposition = decompose_game(game)
     packing = Packing(len(game.players))
     counts = prod(_count_minimal(part, packing, blocking=False) for part in decomposition.parts)
     return packing.unpack(packing.shifted(counts, len(decomposition.vetoes)))
 
 
-def minimal_blocking(game: Game) -> tuple[int, ...]:
+def count_minimal_blocking(game: Game) -> tuple[int, ...]:
     """Count, for each size, the coalitions without which the others lose, but win if any one member joins them.
 
     Raises GameTooLarge if a part is too large both for counting by sums and for enumeration.
     """
-    decomposition = parted(game)
+    decomposition = decompose_game(game)
     packing = Packing(len(game.players))
     single_vetoes = packing.shifted(len(decomposition.vetoes), 1)
     counts = sum(_count_minimal(part, packing, blocking=True) for part in decomposition.parts)
@@ -273,9 +275,9 @@ def _count_minimal(part: Part, packing: Packing, *, blocking: bool) -> int:
 
     if cells <= max_cells:
         return _count_minimal_by_sums(votes, needed, packing)
-    if len(part.players) <= MOST_MEMBERS:
-        return minimal_maps(part.votes, part.needed, packing, blocking=blocking)
-    raise GameTooLarge(len(part.players), MOST_MEMBERS, cells, max_cells)
+    if len(part.players) <= MAX_ENUMERATED_PLAYERS:
+        return enumerate_minimal_coalitions(part.votes, part.needed, packing, blocking=blocking)
+    raise GameTooLarge(len(part.players), MAX_ENUMERATED_PLAYERS, cells, max_cells)
 
 
 def _count_minimal_by_sums(votes: list[int], needed: int, packing: Packing) -> int:

@@ -19,7 +19,7 @@ HALF = Fraction(1, 2)
 THIRD = Fraction(1, 3)
 
 
-def shares(amounts: Sequence[int]) -> tuple[Fraction, ...]:
+def compute_shares(amounts: Sequence[int]) -> tuple[Fraction, ...]:
     """Return each amount as a share of the total, largest first. The shares sum to 1.
 
     Raises NegativeWeight for an amount below 0, and NoPositiveWeight if the total is 0.
@@ -41,7 +41,7 @@ def nakamoto_coefficient(amounts: Sequence[int], threshold: Fraction = HALF) -> 
     if not 0 <= threshold < 1:
         raise ThresholdOutOfRange(threshold)
     combined_share = Fraction(0)
-    for count, share in enumerate(shares(amounts), start=1):
+    for count, share in enumerate(compute_shares(amounts), start=1):
         combined_share += share
         if combined_share > threshold:
             return count
@@ -50,7 +50,7 @@ def nakamoto_coefficient(amounts: Sequence[int], threshold: Fraction = HALF) -> 
 
 def max_share(amounts: Sequence[int]) -> Fraction:
     """Return the largest share, which is above 0 and at most 1."""
-    return shares(amounts)[0]
+    return compute_shares(amounts)[0]
 
 
 def gini(amounts: Sequence[int]) -> Fraction:
@@ -59,14 +59,14 @@ def gini(amounts: Sequence[int]) -> Fraction:
     It is the mean absolute difference of all pairs over twice the mean. With sorted shares, rank 1 being the largest,
     that is the sum of (n + 1 - 2 * rank) * share / n.
     """
-    sorted_shares = shares(amounts)
+    sorted_shares = compute_shares(amounts)
     n = len(sorted_shares)
     return sum(((n + 1 - 2 * rank) * share for rank, share in enumerate(sorted_shares, start=1)), Fraction(0)) / n
 
 
 def hhi(amounts: Sequence[int]) -> Fraction:
     """Compute the Herfindahl-Hirschman index: the sum of squared percentage shares, from 10,000 / n to 10,000."""
-    return sum((share * share for share in shares(amounts)), Fraction(0)) * 10_000
+    return sum((share * share for share in compute_shares(amounts)), Fraction(0)) * 10_000
 
 
 def effective_number(amounts: Sequence[int]) -> Fraction:
@@ -76,7 +76,7 @@ def effective_number(amounts: Sequence[int]) -> Fraction:
 
 def entropy_bits(amounts: Sequence[int]) -> float:
     """Compute the Shannon entropy in bits, from 0 for one holder of everything to log2 n. Not for a trace."""
-    return fsum(-float(share) * log2(share) for share in shares(amounts) if share) + 0.0
+    return fsum(-float(share) * log2(share) for share in compute_shares(amounts) if share) + 0.0
 
 
 def evenness(amounts: Sequence[int]) -> float | None:

@@ -174,18 +174,18 @@ class Constitution(Struct, frozen=True):
         return dict(self.rules).get(kind, self.default)
 
 
-def electorate_of(constitution: Constitution, kind: DecisionKind, moment: Micros = 0) -> Electorate:
+def build_electorate(constitution: Constitution, kind: DecisionKind, moment: Micros = 0) -> Electorate:
     """Build the electorate for a decision of this kind that is proposed at this moment (>= 0) of ledger time."""
     return Electorate(constitution.members, _build_chambers(constitution, moment), constitution.rule_for(kind))
 
 
-def electorates_over_turns(constitution: Constitution, kind: DecisionKind) -> tuple[Electorate, ...]:
+def list_electorates_by_turn(constitution: Constitution, kind: DecisionKind) -> tuple[Electorate, ...]:
     """Build one electorate for each turn, or a single one if the model has no turns."""
     model = constitution.model
     if not isinstance(model, RotatingChair | PluginRule) or not model.turn_us:
-        return (electorate_of(constitution, kind),)
+        return (build_electorate(constitution, kind),)
     chairs = model.order if isinstance(model, RotatingChair) else constitution.members
-    return tuple(electorate_of(constitution, kind, turn * model.turn_us) for turn in range(len(chairs)))
+    return tuple(build_electorate(constitution, kind, turn * model.turn_us) for turn in range(len(chairs)))
 
 
 def _build_chambers(constitution: Constitution, moment: Micros) -> tuple[Chamber, ...]:

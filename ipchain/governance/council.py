@@ -22,7 +22,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.encoding import digest_of
-from ipchain.governance.amendment import amended, refounded
+from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
@@ -35,7 +35,7 @@ from ipchain.governance.motions import (
     Motion,
     ReadmitOffice,
     SuspendOffice,
-    motion_of,
+    get_motion_name,
 )
 from ipchain.governance.voting_record import Cast, Poll, Ruling, VotingRecord, cast, close, close_due, propose
 from ipchain.names import Digest, Height, Micros, OfficeId
@@ -82,7 +82,7 @@ class Enacted(Struct, frozen=True):
     is_followed: bool = False
 
 
-Happening = Opened | Taken | MotionClosed | Enacted
+CouncilEvent = Opened | Taken | MotionClosed | Enacted
 """An effect of an entry or of the end of a block."""
 
 
@@ -99,13 +99,13 @@ class Standing(Struct, frozen=True):
     adopted: tuple[Enacted, ...] = ()
 
 
-Question = tuple[Digest, Height, int, Micros, Digest]
+MemoKey = tuple[Digest, Height, int, Micros, Digest]
 """The cache key of an execution, with all that it depends on: (previous root, height, index, ledger time, entry)."""
 
-Outcome = tuple[Standing, Ruling, tuple[Happening, ...]]
+Outcome = tuple[Standing, Ruling, tuple[CouncilEvent, ...]]
 """The state after an entry, its ruling, and its effects."""
 
-CouncilMemory = dict[Question, Outcome]
+CouncilMemory = dict[MemoKey, Outcome]
 """A cache of executions, shared by the offices of one process whose ledgers may be equal. It starts empty."""
 
 
@@ -151,12 +151,12 @@ class Council:
 
     def enter(
         self, height: Height, index: int, at: Micros, entry: Digest, office: OfficeId, act: Act | None
-    ) -> tuple[Ruling, tuple[Happening, ...]]:
+    ) -> tuple[Ruling, tuple[CouncilEvent, ...]]:
         """Execute an office's entry in a block of this height and ledger time. `act` is None if it is unreadable."""
         key = (self._now.root, height, index, at, entry)
         outcome = None if self._memory is None else self._memory.get(key)
         if outcome is None:
-            outcome = entered(self._restore_closed_poll(act), height, index, at, entry, office, act)
+            outcome = apply_entry(self._restore_closed_poll(act), height, index, at, entry, office, act)
             if self._memory is not None:
                 self._memory[key] = outcome
 
@@ -174,15 +174,15 @@ class Council:
     def refound(self, members: tuple[OfficeId, ...]) -> None:
         """Make these offices the members at once, without a vote. Suspended members stay suspended."""
         state = self._now
-        new_constitution = refounded(self.constitution, members)
+        new_constitution = refound_constitution(self.constitution, members)
         suspended = set(state.suspended).difference(self.constitution.observers).union(new_constitution.observers)
         root = digest_of((state.root, "refounded", members))
         record = replace(state.record, constitution=new_constitution)
         self._become(Standing(record, root, tuple(sorted(suspended)), state.adopted))
 
-    def end_block(self, height: Height, at: Micros) -> tuple[Happening, ...]:
+    def end_block(self, height: Height, at: Micros) -> tuple[CouncilEvent, ...]:
         """Close the polls and enact the decisions that are due. Call this after the last entry of a block."""
-        state, events = ended(self._now, height, at)
+        state, events = apply_block_end(self._now, height, at)
         if state is not self._now:
             self._become(state)
         return events
@@ -192,7 +192,7 @@ class Council:
         state = self._now
         if act is None:
             return state
-        poll = self._polls.get(motion_of(act))
+        poll = self._polls.get(get_motion_name(act))
         if poll is None or not poll.closed:
             return state
         return replace(state, record=replace(state.record, polls=(*state.record.polls, poll)))
@@ -207,13 +207,13 @@ class Council:
         self.is_idle = not state.adopted and not open_polls
 
 
-def entered(
+def apply_entry(
     standing: Standing, height: Height, index: int, at: Micros, entry: Digest, office: OfficeId, act: Act | None
 ) -> Outcome:
     """Apply one entry to the state."""
     record = standing.record
     ruling = UNREADABLE
-    events: tuple[Happening, ...] = ()
+    events: tuple[CouncilEvent, ...] = ()
     if act is not None:
         record, ruling = _apply_act(standing.record, office, act, at)
         if ruling.taken:
@@ -223,10 +223,10 @@ def entered(
     return _record_events(replace(standing, record=record, root=root), events), ruling, events
 
 
-def ended(standing: Standing, height: Height, at: Micros) -> tuple[Standing, tuple[Happening, ...]]:
+def apply_block_end(standing: Standing, height: Height, at: Micros) -> tuple[Standing, tuple[CouncilEvent, ...]]:
     """Apply the end of a block to the state."""
     before = standing.record
-    events: tuple[Happening, ...] = ()
+    events: tuple[CouncilEvent, ...] = ()
     if any(not poll.closed and at >= poll.closes_at for poll in before.polls):
         record, closed_polls = close_due(before, at)
         events = tuple(closure for poll in closed_polls for closure in _list_closures(before, poll, height, "time"))
@@ -234,7 +234,7 @@ def ended(standing: Standing, height: Height, at: Micros) -> tuple[Standing, tup
 
     for decision in standing.adopted:
         if decision.from_height == height + 1:
-            standing, enacted = _enacted(standing, decision)
+            standing, enacted = _enact(standing, decision)
             events = (*events, enacted)
     return standing, events
 
@@ -253,9 +253,9 @@ def _apply_act(record: VotingRecord, office: OfficeId, act: Act, at: Micros) -> 
 
 def _list_events(
     act: Act, before: VotingRecord, after: VotingRecord, height: Height, office: OfficeId
-) -> tuple[Happening, ...]:
+) -> tuple[CouncilEvent, ...]:
     """List the events of an accepted act."""
-    poll = after.poll(motion_of(act))
+    poll = after.poll(get_motion_name(act))
     assert poll is not None, act
     match act:
         case Motion():
@@ -281,7 +281,7 @@ def _list_closures(
     return (MotionClosed(poll, closed_by, height + ENACT_AFTER),)
 
 
-def _record_events(standing: Standing, events: tuple[Happening, ...]) -> Standing:
+def _record_events(standing: Standing, events: tuple[CouncilEvent, ...]) -> Standing:
     """Add the events to the root, and queue adopted motions for enactment."""
     adopted = standing.adopted
     root = standing.root
@@ -293,23 +293,23 @@ def _record_events(standing: Standing, events: tuple[Happening, ...]) -> Standin
     return replace(standing, root=root, adopted=adopted)
 
 
-def _enacted(standing: Standing, decision: Enacted) -> tuple[Standing, Enacted]:
+def _enact(standing: Standing, decision: Enacted) -> tuple[Standing, Enacted]:
     """Put a decision into effect. Return the new state and the decision, with an obstacle if it is impossible."""
     record = standing.record
     old_constitution = record.constitution
     try:
-        record = replace(record, constitution=amended(old_constitution, decision.content))
+        record = replace(record, constitution=amend_constitution(old_constitution, decision.content))
     except GovernanceError:
         # The motion was valid when proposed, but other decisions came first.
         decision = replace(decision, obstacle="amendment-impossible")
 
-    suspended = _suspended(standing.suspended, decision.content, old_constitution, record.constitution)
+    suspended = _update_suspended(standing.suspended, decision.content, old_constitution, record.constitution)
     still_waiting = tuple(waiting for waiting in standing.adopted if waiting.motion != decision.motion)
     root = digest_of((standing.root, *_list_root_values(decision)))
     return Standing(record, root, suspended, still_waiting), decision
 
 
-def _suspended(
+def _update_suspended(
     suspended: tuple[OfficeId, ...], content: Content, before: Constitution, after: Constitution
 ) -> tuple[OfficeId, ...]:
     """Return the offices that may not write once this decision is in force: suspended members and non-members."""
@@ -326,7 +326,7 @@ def _suspended(
             return suspended
 
 
-def _list_root_values(event: Happening) -> tuple[str | int, ...]:
+def _list_root_values(event: CouncilEvent) -> tuple[str | int, ...]:
     """List the values of an event that enter the root. Motions and ballots are already in it through their entries."""
     match event:
         case Opened(poll):

@@ -1,7 +1,7 @@
 """Defines the electorate of one motion: who votes, with how many votes, and how many votes are needed.
 
 Every model of constitution reduces to one or more chambers that must all agree, plus offices with a veto. The models
-differ only in the chambers that they produce (`constitution.electorate_of`).
+differ only in the chambers that they produce (`constitution.build_electorate`).
 
 Ballots are counted in `tally`, and the models are defined in `constitution`.
 """
@@ -149,7 +149,7 @@ def votes(stated: Mapping[OfficeId, int]) -> Weights:
     return tuple(sorted(stated.items()))
 
 
-def one_each(offices: tuple[OfficeId, ...]) -> Weights:
+def assign_one_vote_each(offices: tuple[OfficeId, ...]) -> Weights:
     """Give every office one vote."""
     return tuple((office, 1) for office in sorted(offices))
 

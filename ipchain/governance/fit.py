@@ -2,8 +2,8 @@
 
 The sender is a consortium that adopts a decision, and the receiver another one that may follow it. The receiver counts
 the sender's offices, one vote each, so only the size of a coalition matters, and the fit is a sum over the table of
-`power.wins_of`. As there, every office with a vote votes yes or no. An office without a vote is a member, but can never
-be among those that voted yes. Under a rotating chair each turn counts once.
+`power.count_winning_coalitions`. As there, every office with a vote votes yes or no. An office without a vote is a
+member, but can never be among those that voted yes. Under a rotating chair each turn counts once.
 
 The decisions of another ledger are entered in `ipchain.interop.following`.
 """
@@ -18,14 +18,14 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.governance.constitution import Constitution, DecisionKind, electorates_over_turns
+from ipchain.governance.constitution import Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate, Rule
-from ipchain.governance.game import Game, Threshold, game_of
-from ipchain.governance.power import smallest_winning, wins_of
+from ipchain.governance.game import Game, Threshold, build_voting_game
+from ipchain.governance.power import count_winning_coalitions, find_smallest_winning_size
 
-Test = Literal["own-quota", "adopted", "unanimous"]
+FollowingTest = Literal["own-quota", "adopted", "unanimous"]
 
-TESTS: Final[Mapping[Test, str]] = MappingProxyType(
+FOLLOWING_TESTS: Final[Mapping[FollowingTest, str]] = MappingProxyType(
     {
         "own-quota": "the offices that said yes, one vote each, meet the follower's own quota",
         "adopted": "it was adopted, by however few offices",
@@ -35,12 +35,12 @@ TESTS: Final[Mapping[Test, str]] = MappingProxyType(
 """The conditions under which a consortium follows a decision of another, with their descriptions."""
 
 
-def quorum_asked(rule: Rule, members: int) -> int:
+def compute_required_quorum(rule: Rule, members: int) -> int:
     """Count how many of the sender's `members` must vote yes or no under the receiver's `rule`, for `own-quota`."""
     return ceil(rule.present * members)
 
 
-def offices_needed(test: Test, rule: Rule, members: int, cast: int | None = None) -> int:
+def count_offices_needed(test: FollowingTest, rule: Rule, members: int, cast: int | None = None) -> int:
     """Count how many of the sender's `members` must vote yes under the receiver's `rule`; at least 1.
 
     `cast` is how many of them voted yes or no; by default all. If they miss the receiver's quorum, the result exceeds
@@ -50,7 +50,7 @@ def offices_needed(test: Test, rule: Rule, members: int, cast: int | None = None
         return members
     if test != "own-quota":
         return 1
-    if cast is not None and cast < quorum_asked(rule, members):
+    if cast is not None and cast < compute_required_quorum(rule, members):
         return members + 1
 
     base = cast if cast is not None and rule.quota_of == "cast" else members
@@ -78,12 +78,16 @@ class Fit(Struct, frozen=True):
         return Fraction(self.followed, self.winning)
 
 
-def fit_of(sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test = "own-quota") -> Fit:
-    """Compute the fit for one kind of decision. Raises GameTooLarge, see `power.wins_of`."""
+def compute_fit(
+    sender: Constitution, receiver: Constitution, kind: DecisionKind, test: FollowingTest = "own-quota"
+) -> Fit:
+    """Compute the fit for one kind of decision. Raises GameTooLarge, see `power.count_winning_coalitions`."""
     members = len(sender.members)
-    needed = offices_needed(test, receiver.rule_for(kind), members)
+    needed = count_offices_needed(test, receiver.rule_for(kind), members)
 
-    tables = [wins_of(game) for game in _build_games(sender, kind)]  # for each turn: winning coalitions by size
+    tables = [
+        count_winning_coalitions(game) for game in _build_games(sender, kind)
+    ]  # for each turn: winning coalitions by size
     fewest = min(size for wins in tables for size, count in enumerate(wins) if count)
     winning = sum(sum(wins) for wins in tables)
     followed = sum(sum(wins[needed:]) for wins in tables)
@@ -100,20 +104,20 @@ class Remedies(Struct, frozen=True):
     lowered: Fraction | None
 
 
-def smallest_change(
-    sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test = "own-quota"
+def find_remedies(
+    sender: Constitution, receiver: Constitution, kind: DecisionKind, test: FollowingTest = "own-quota"
 ) -> Remedies | None:
     """Find the smallest changes of quota that make the fit complete; None if it already is.
 
     Raises GameTooLarge only for two chambers with unequal votes.
     """
     members = len(sender.members)
-    needed = offices_needed(test, receiver.rule_for(kind), members)
-    fewest = min(map(smallest_winning, _build_games(sender, kind)))
+    needed = count_offices_needed(test, receiver.rule_for(kind), members)
+    fewest = min(map(find_smallest_winning_size, _build_games(sender, kind)))
     if fewest >= needed:
         return None
     lowered = Fraction(fewest, members) if test == "own-quota" else None
-    return Remedies(_find_lowest_sender_quota(electorates_over_turns(sender, kind), needed), lowered)
+    return Remedies(_find_lowest_sender_quota(list_electorates_by_turn(sender, kind), needed), lowered)
 
 
 def _find_lowest_sender_quota(electorates: tuple[Electorate, ...], needed: int) -> Fraction | None:
@@ -126,7 +130,7 @@ def _find_lowest_sender_quota(electorates: tuple[Electorate, ...], needed: int) 
     def is_enough(quota: Fraction) -> bool:
         for electorate in electorates:
             rule = replace(electorate.rule, quota=quota, more_than=False)
-            if smallest_winning(_build_game(replace(electorate, rule=rule))) < needed:
+            if find_smallest_winning_size(_build_game(replace(electorate, rule=rule))) < needed:
                 return False
         return True
 
@@ -141,13 +145,13 @@ def _find_lowest_sender_quota(electorates: tuple[Electorate, ...], needed: int) 
 
 
 def _build_games(sender: Constitution, kind: DecisionKind) -> tuple[Game, ...]:
-    return tuple(map(_build_game, electorates_over_turns(sender, kind)))
+    return tuple(map(_build_game, list_electorates_by_turn(sender, kind)))
 
 
 def _build_game(electorate: Electorate) -> Game:
     """Build the voting game of the entitled offices, leaving out weights of 0."""
     thresholds = []
-    for threshold in game_of(electorate).thresholds:
+    for threshold in build_voting_game(electorate).thresholds:
         weights = tuple((office, weight) for office, weight in threshold.weights if weight)
         thresholds.append(Threshold(weights, threshold.needed))
     return Game(electorate.entitled, tuple(thresholds))

@@ -18,7 +18,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.governance.electorate import Electorate, Weights, one_each
+from ipchain.governance.electorate import Electorate, Weights, assign_one_vote_each
 from ipchain.governance.errors import (
     NamedTwice,
     NegativeWeight,
@@ -108,26 +108,26 @@ def _check_threshold(threshold: Threshold, label: str, players: tuple[OfficeId, 
         raise QuotaUnreachable(label, threshold.needed, total_votes)
 
 
-def game_of(electorate: Electorate) -> Game:
+def build_voting_game(electorate: Electorate) -> Game:
     """Build the game of a decision on which every member votes. Members without votes are players without power."""
     thresholds = [
         Threshold(chamber.weights, electorate.needed(chamber, chamber.total)) for chamber in electorate.chambers
     ]
     if veto_offices := electorate.rule.veto:
-        thresholds.append(Threshold(one_each(veto_offices), len(veto_offices)))
+        thresholds.append(Threshold(assign_one_vote_each(veto_offices), len(veto_offices)))
     return Game(electorate.members, tuple(thresholds))
 
 
-def blocking_game(electorate: Electorate) -> Game:
+def build_blocking_game(electorate: Electorate) -> Game:
     """Build the game in which opponents may also stay away, so that a coalition must meet the quorum by itself."""
-    game = game_of(electorate)
+    game = build_voting_game(electorate)
     if not electorate.quorum:
         return game
-    quorum = Threshold(one_each(electorate.entitled), electorate.quorum)
+    quorum = Threshold(assign_one_vote_each(electorate.entitled), electorate.quorum)
     return Game(game.players, (*game.thresholds, quorum))
 
 
-def rival_groups(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...]] | None:
+def find_disjoint_winning_coalitions(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...]] | None:
     """Find two winning coalitions with no member in common, or return None.
 
     This is a subset-sum search for a coalition that wins and leaves the other players enough votes to win too.

@@ -34,7 +34,7 @@ _CHANGE_PATTERN: Final = re.compile(
 )
 
 
-def change_in(version: str) -> LinkChange | None:
+def parse_link_change(version: str) -> LinkChange | None:
     """Parse a string in the format of `LinkChange.version`. Return None for any other version string."""
     match = _CHANGE_PATTERN.fullmatch(version)
     if match is None:

@@ -11,7 +11,7 @@ from typing import Final, cast
 
 from msgspec import Struct
 
-from ipchain.encoding import decode_under, encode
+from ipchain.encoding import decode_by_verb, encode
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.electorate import QuotaBase, Rule
 from ipchain.governance.errors import QuotaOutOfRange
@@ -168,9 +168,9 @@ def encode_act(act: Act) -> tuple[str, bytes]:
 
 def decode_act(kind: str, payload: bytes) -> Act:
     """Decode the payload of a transaction with this verb. Raises EncodingError."""
-    return decode_under(kind, payload, VERBS)
+    return decode_by_verb(kind, payload, VERBS)
 
 
-def motion_of(act: Act) -> str:
+def get_motion_name(act: Act) -> str:
     """Return the name of the motion that the act concerns."""
     return act.name if isinstance(act, Motion) else act.motion

@@ -39,11 +39,11 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.governance.coalitions import MOST_MEMBERS, Packing, Part, enumerate_coalitions, parted
-from ipchain.governance.constitution import Constitution, DecisionKind, electorates_over_turns
+from ipchain.governance.coalitions import MAX_ENUMERATED_PLAYERS, Packing, Part, decompose_game, enumerate_coalitions
+from ipchain.governance.constitution import Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.game import Game, Threshold, game_of
+from ipchain.governance.game import Game, Threshold, build_voting_game
 from ipchain.names import OfficeId
 
 _MAX_VOTE_TOTALS: Final = 200_000
@@ -61,12 +61,12 @@ class Counts(Struct, frozen=True):
     vetoes: tuple[OfficeId, ...]
 
 
-def counts_of(game: Game) -> Counts:
+def count_coalitions(game: Game) -> Counts:
     """Count the winning coalitions and each player's swings, by size.
 
     Raise GameTooLarge if a part has both too many vote totals (`Packing.most_cells`) and more than 20 players.
     """
-    decomposition = parted(game)
+    decomposition = decompose_game(game)
     packing = Packing(len(game.players))
     solutions = [_solve_part(part, packing) for part in decomposition.parts]
     wins_by_part = [part_wins for part_wins, _ in solutions]
@@ -92,9 +92,9 @@ def counts_of(game: Game) -> Counts:
 
 
 @lru_cache(maxsize=64)  # most kinds of decision share one rule
-def wins_of(game: Game) -> tuple[int, ...]:
-    """Compute only `Counts.wins`, which is faster. Raise GameTooLarge like `counts_of`."""
-    decomposition = parted(game)
+def count_winning_coalitions(game: Game) -> tuple[int, ...]:
+    """Compute only `Counts.wins`, which is faster. Raise GameTooLarge like `count_coalitions`."""
+    decomposition = decompose_game(game)
     packing = Packing(len(game.players))
     wins = packing.binomials(len(decomposition.idle))
     for part in decomposition.parts:
@@ -128,8 +128,8 @@ def _solve_part(part: Part, packing: Packing, *, with_swings: bool = True) -> tu
     cell_count = prod(quota + 1 for quota in needed)
     max_cells = packing.most_cells(len(part.players))
     if cell_count > max_cells:
-        if len(part.players) > MOST_MEMBERS:
-            raise GameTooLarge(len(part.players), MOST_MEMBERS, cell_count, max_cells)
+        if len(part.players) > MAX_ENUMERATED_PLAYERS:
+            raise GameTooLarge(len(part.players), MAX_ENUMERATED_PLAYERS, cell_count, max_cells)
         return enumerate_coalitions(part.players, part.votes, part.needed, packing)
 
     if not with_swings:
@@ -312,9 +312,9 @@ class Power(Struct, frozen=True):
         return {member.office: member for member in self.members}[office]
 
 
-def power_of(game: Game) -> Power:
-    """Compute all power indices of the game. Raise GameTooLarge like `counts_of`."""
-    counts = counts_of(game)
+def compute_power(game: Game) -> Power:
+    """Compute all power indices of the game. Raise GameTooLarge like `count_coalitions`."""
+    counts = count_coalitions(game)
     n = len(game.players)
     winning = sum(counts.wins)
     losing = 2**n - winning
@@ -352,9 +352,11 @@ def power_of(game: Game) -> Power:
     )
 
 
-def power_over_turns(constitution: Constitution, kind: DecisionKind) -> tuple[Power, ...]:
+def compute_power_over_turns(constitution: Constitution, kind: DecisionKind) -> tuple[Power, ...]:
     """Compute the power indices for each turn of a rotating chair, in order. Other models have a single turn."""
-    return tuple(power_of(game_of(electorate)) for electorate in electorates_over_turns(constitution, kind))
+    return tuple(
+        compute_power(build_voting_game(electorate)) for electorate in list_electorates_by_turn(constitution, kind)
+    )
 
 
 def mean_shapley_shubik(powers: tuple[Power, ...]) -> tuple[tuple[OfficeId, Fraction], ...]:
@@ -366,15 +368,15 @@ def mean_shapley_shubik(powers: tuple[Power, ...]) -> tuple[tuple[OfficeId, Frac
     return tuple(means)
 
 
-def smallest_winning(game: Game) -> int:
+def find_smallest_winning_size(game: Game) -> int:
     """Return the size of the smallest winning coalition.
 
     If all chambers rank the members alike, the heaviest members form it. Otherwise the coalitions are counted.
     """
-    decomposition = parted(game)
+    decomposition = decompose_game(game)
     sizes = [_find_smallest_size_greedily(part) for part in decomposition.parts]
     if None in sizes:
-        return next(size for size, count in enumerate(wins_of(game)) if count)
+        return next(size for size, count in enumerate(count_winning_coalitions(game)) if count)
     return len(decomposition.vetoes) + sum(filter(None, sizes))
 
 
@@ -397,10 +399,10 @@ def fewest_to_decide(electorate: Electorate) -> int:
         base = chamber.total if is_quota_of_all else 0
         thresholds.append(Threshold(chamber.weights, electorate.needed(chamber, base)))
     game = Game(electorate.members, tuple(thresholds))
-    return max(electorate.quorum, smallest_winning(game))
+    return max(electorate.quorum, find_smallest_winning_size(game))
 
 
-def lightest_winning(game: Game, sizes: Mapping[OfficeId, int]) -> int:
+def find_lightest_winning_size(game: Game, sizes: Mapping[OfficeId, int]) -> int:
     """Return the smallest sum of `sizes` over all winning coalitions. Raise GameTooLarge.
 
     This is a knapsack problem, solved by dynamic programming over the votes that a coalition still lacks.
@@ -414,11 +416,11 @@ def lightest_winning(game: Game, sizes: Mapping[OfficeId, int]) -> int:
             new_size = size + sizes.get(player, 0)
             min_size_by_shortfall[new_shortfall] = min(new_size, min_size_by_shortfall.get(new_shortfall, new_size))
         if len(min_size_by_shortfall) > _MAX_VOTE_TOTALS:
-            raise GameTooLarge(len(game.players), MOST_MEMBERS, len(min_size_by_shortfall), _MAX_VOTE_TOTALS)
+            raise GameTooLarge(len(game.players), MAX_ENUMERATED_PLAYERS, len(min_size_by_shortfall), _MAX_VOTE_TOTALS)
     return min_size_by_shortfall[(0,) * len(weight_tables)]
 
 
-def voice_gap(power: Power, weights: tuple[tuple[OfficeId, int], ...]) -> Fraction:
+def compute_vote_power_gap(power: Power, weights: tuple[tuple[OfficeId, int], ...]) -> Fraction:
     """Return the largest difference between a member's share of the votes and its normalised Banzhaf index.
 
     It is 0 if power is proportional to votes. An office not in `weights` has no votes; at least one must have some.

@@ -74,7 +74,7 @@ _CHANGE_PATTERN: Final = re.compile(
 )
 
 
-def settings_in(version: str) -> SettingsChange | None:
+def parse_settings_change(version: str) -> SettingsChange | None:
     """Parse a string in the format of `SettingsChange.version`. Return None for any other version string."""
     match = _CHANGE_PATTERN.fullmatch(version)
     if match is None:

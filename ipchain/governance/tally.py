@@ -21,7 +21,7 @@ from typing import Final, Literal, get_args
 
 from msgspec import Struct
 
-from ipchain.governance.constitution import Constitution, DecisionKind, electorate_of
+from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.errors import BallotsOfOthers, NoSuchKind
 from ipchain.names import Micros, OfficeId
@@ -79,10 +79,10 @@ def tally(constitution: Constitution, kind: DecisionKind, ballots: Ballots, prop
     `proposed_at` (>= 0, microseconds of ledger time) matters under a rotating chair only.
     Raises BallotsOfOthers for ballots of offices without a vote, NoSuchKind for an unknown choice.
     """
-    return tally_of(electorate_of(constitution, kind, proposed_at), ballots)
+    return tally_ballots(build_electorate(constitution, kind, proposed_at), ballots)
 
 
-def tally_of(electorate: Electorate, ballots: Ballots) -> Tally:
+def tally_ballots(electorate: Electorate, ballots: Ballots) -> Tally:
     """Count the ballots of a given electorate. Raise like `tally`."""
     entitled = electorate.entitled
     not_entitled = tuple(sorted(set(ballots) - set(entitled)))
@@ -92,27 +92,27 @@ def tally_of(electorate: Electorate, ballots: Ballots) -> Tally:
         if choice not in CHOICES:
             raise NoSuchKind("choice", choice, CHOICES)
     return Tally(
-        outcome_of(electorate, ballots),
-        tuple(count_of(electorate, chamber, ballots) for chamber in electorate.chambers),
+        decide_outcome(electorate, ballots),
+        tuple(count_chamber_votes(electorate, chamber, ballots) for chamber in electorate.chambers),
         _list_vetoes(electorate, ballots),
-        certain_outcome(electorate, ballots) is not None,
+        find_certain_outcome(electorate, ballots) is not None,
         _list_decisive_ballots(electorate, ballots),
     )
 
 
-def outcome_of(electorate: Electorate, ballots: Ballots) -> Outcome:
+def decide_outcome(electorate: Electorate, ballots: Ballots) -> Outcome:
     """Return the outcome if no further ballot is cast."""
     if _list_vetoes(electorate, ballots):
         return "rejected"
     if len(ballots) < electorate.quorum:
         return "lapsed"
-    results = {count_of(electorate, chamber, ballots).result for chamber in electorate.chambers}
+    results = {count_chamber_votes(electorate, chamber, ballots).result for chamber in electorate.chambers}
     if "missed" in results:
         return "rejected"
     return "lapsed" if "undecided" in results else "adopted"
 
 
-def count_of(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> Count:
+def count_chamber_votes(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> Count:
     """Count the votes of one chamber. Abstentions are part of the base only under a quota of all votes."""
     votes: dict[CastOrAbsent, int] = {"yes": 0, "no": 0, "abstain": 0, "absent": 0}
     for office, weight in chamber.weights:
@@ -137,7 +137,7 @@ def count_of(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> Coun
     return Count(chamber.name, yes_votes, votes["no"], votes["abstain"], votes["absent"], needed, result)
 
 
-def certain_outcome(electorate: Electorate, ballots: Ballots) -> Outcome | None:
+def find_certain_outcome(electorate: Electorate, ballots: Ballots) -> Outcome | None:
     """Return the outcome if no further ballot can change it, otherwise None.
 
     It is enough to compare three cases: no further ballots, all remaining offices vote yes, and all vote no. If they
@@ -146,11 +146,11 @@ def certain_outcome(electorate: Electorate, ballots: Ballots) -> Outcome | None:
     further ballots. Ballots are never withdrawn.
     """
     absent = [office for office in electorate.entitled if office not in ballots]
-    outcome = outcome_of(electorate, ballots)
+    outcome = decide_outcome(electorate, ballots)
     if not absent:
         return outcome
     for choice in ("yes", "no"):
-        if outcome_of(electorate, {**ballots, **dict.fromkeys(absent, choice)}) != outcome:
+        if decide_outcome(electorate, {**ballots, **dict.fromkeys(absent, choice)}) != outcome:
             return None
     return outcome
 
@@ -161,12 +161,12 @@ def _list_vetoes(electorate: Electorate, ballots: Ballots) -> tuple[OfficeId, ..
 
 def _list_decisive_ballots(electorate: Electorate, ballots: Ballots) -> tuple[OtherBallot, ...]:
     """List each single ballot that would have changed the outcome, by office and then as yes, no, abstain."""
-    outcome = outcome_of(electorate, ballots)
+    outcome = decide_outcome(electorate, ballots)
     changes = []
     for office in electorate.entitled:
         actual_choice: CastOrAbsent = ballots.get(office, "absent")
         for alternative in CHOICES:
-            other_outcome = outcome_of(electorate, {**ballots, office: alternative})
+            other_outcome = decide_outcome(electorate, {**ballots, office: alternative})
             if other_outcome != outcome:
                 changes.append(OtherBallot(office, actual_choice, alternative, other_outcome))
     return tuple(changes)

@@ -19,8 +19,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import invariant
-from ipchain.governance.amendment import amended
-from ipchain.governance.constitution import Constitution, electorate_of
+from ipchain.governance.amendment import amend_constitution
+from ipchain.governance.constitution import Constitution, build_electorate
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
@@ -37,14 +37,23 @@ from ipchain.governance.motions import (
     Upgrade,
 )
 from ipchain.governance.reasons import REASONS
-from ipchain.governance.tally import CHOICES, Choice, Outcome, Tally, certain_outcome, count_of, outcome_of, tally_of
+from ipchain.governance.tally import (
+    CHOICES,
+    Choice,
+    Outcome,
+    Tally,
+    count_chamber_votes,
+    decide_outcome,
+    find_certain_outcome,
+    tally_ballots,
+)
 from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.structs import replaceable
 
-LONGEST_US: Final = 100 * 365 * 24 * 60 * MINUTE
+MAX_VOTING_PERIOD_US: Final = 100 * 365 * 24 * 60 * MINUTE
 """A hundred years: no vote is open for longer, so that a stated period cannot overflow the ledger's time."""
 
-MOST_VOTES: Final = 10**12
+MAX_VOTING_WEIGHT: Final = 10**12
 """The limit on an office's votes in a chamber, so that vote totals fit into 64 bits."""
 
 Status = Literal["open", "adopted", "rejected", "lapsed"]
@@ -91,12 +100,12 @@ class Poll(Struct, frozen=True):
     def participation(self) -> Fraction:
         """Votes cast (abstentions too) as a share of all entitled votes, over all chambers. 0 to 1."""
         chambers = self.electorate.chambers
-        absent = sum(count_of(self.electorate, chamber, self.choices).absent for chamber in chambers)
+        absent = sum(count_chamber_votes(self.electorate, chamber, self.choices).absent for chamber in chambers)
         return 1 - Fraction(absent, sum(chamber.total for chamber in chambers))
 
     def tally(self) -> Tally:
         """Count the ballots so far, and list those that would have changed the outcome."""
-        return tally_of(self.electorate, self.choices)
+        return tally_ballots(self.electorate, self.choices)
 
 
 @replaceable
@@ -127,26 +136,26 @@ class VotingRecord(Struct, frozen=True):
         return next((poll for poll in self.polls if poll.motion.name == name), None)
 
 
-Next = tuple[VotingRecord, Ruling]
+Transition = tuple[VotingRecord, Ruling]
 """The result of a transition: the next record, and the ruling on the act."""
 
 
-def propose(record: VotingRecord, office: OfficeId, motion: Motion, at: Micros) -> Next:
+def propose(record: VotingRecord, office: OfficeId, motion: Motion, at: Micros) -> Transition:
     """Put a motion to the consortium: any member may, at any time."""
-    record = _at(record, at)
+    record = _advance_clock(record, at)
     reason = _check_proposal(record, office, motion)
     if reason:
         return record, Ruling(reason)
 
-    electorate = electorate_of(record.constitution, motion.kind, at)
+    electorate = build_electorate(record.constitution, motion.kind, at)
     closes_at = at + (motion.open_for_us or electorate.rule.period_us)
     poll = Poll(motion, office, electorate, at, closes_at)
     return replace(record, polls=(*record.polls, poll)), Ruling()
 
 
-def cast(record: VotingRecord, office: OfficeId, ballot: Ballot, at: Micros) -> Next:
+def cast(record: VotingRecord, office: OfficeId, ballot: Ballot, at: Micros) -> Transition:
     """Enter an office's ballot. Each office has one, and it is final."""
-    record = _at(record, at)
+    record = _advance_clock(record, at)
     poll = record.poll(ballot.motion)
     if poll is None:
         return record, Ruling("unknown-motion")
@@ -162,13 +171,13 @@ def cast(record: VotingRecord, office: OfficeId, ballot: Ballot, at: Micros) -> 
         return record, Ruling("voted-before")
 
     poll = replace(poll, ballots=(*poll.ballots, Cast(office, ballot.choice, at)))
-    poll = _record_outcome(poll, certain_outcome(poll.electorate, poll.choices), at)
+    poll = _record_outcome(poll, find_certain_outcome(poll.electorate, poll.choices), at)
     return _replace_poll(record, poll), Ruling()
 
 
-def close(record: VotingRecord, name: str, at: Micros) -> Next:
+def close(record: VotingRecord, name: str, at: Micros) -> Transition:
     """End the vote on a motion, once its time is over or everybody has voted."""
-    record = _at(record, at)
+    record = _advance_clock(record, at)
     poll = record.poll(name)
     if poll is None:
         return record, Ruling("unknown-motion")
@@ -177,13 +186,13 @@ def close(record: VotingRecord, name: str, at: Micros) -> Next:
     if at < poll.closes_at and len(poll.ballots) < len(poll.electorate.entitled):
         return record, Ruling("still-open")
 
-    poll = _record_outcome(poll, outcome_of(poll.electorate, poll.choices), poll.closes_at)
+    poll = _record_outcome(poll, decide_outcome(poll.electorate, poll.choices), poll.closes_at)
     return _replace_poll(record, replace(poll, closed=True)), Ruling()
 
 
 def close_due(record: VotingRecord, at: Micros) -> tuple[VotingRecord, tuple[Poll, ...]]:
     """Close every vote whose period is over. Return the new record and the polls just closed, oldest first."""
-    record = _at(record, at)
+    record = _advance_clock(record, at)
     due_names = [poll.motion.name for poll in record.polls if not poll.closed and at >= poll.closes_at]
     for name in due_names:
         record, _ = close(record, name, at)
@@ -212,12 +221,12 @@ def _check_proposal(record: VotingRecord, office: OfficeId, motion: Motion) -> s
         return "name-missing"
     if record.poll(motion.name):
         return "motion-exists"
-    if not 0 <= motion.open_for_us <= LONGEST_US:
+    if not 0 <= motion.open_for_us <= MAX_VOTING_PERIOD_US:
         return "period-impossible"
-    return fault_in(record.constitution, motion.content)
+    return check_motion_content(record.constitution, motion.content)
 
 
-def fault_in(constitution: Constitution, content: Content) -> str:
+def check_motion_content(constitution: Constitution, content: Content) -> str:
     """Return the reason why this constitution cannot decide on the content, or an empty string if it can."""
     match content:
         case AdmitOffice(office):
@@ -232,15 +241,15 @@ def fault_in(constitution: Constitution, content: Content) -> str:
         case RevokeEntry(entry):
             is_digest = len(entry) == 64 and set(entry) <= set("0123456789abcdef")
             return "" if is_digest else "entry-impossible"
-        case ChangeWeight(weight=weight) if weight > MOST_VOTES:
+        case ChangeWeight(weight=weight) if weight > MAX_VOTING_WEIGHT:
             return "amendment-impossible"
-        case ChangeRules(period_us=period_us) if period_us > LONGEST_US:
+        case ChangeRules(period_us=period_us) if period_us > MAX_VOTING_PERIOD_US:
             return "amendment-impossible"
         case ExpelOffice(office) if office not in constitution.members:
             return "office-unknown"
         case ExpelOffice() | ChangeWeight() | ChangeRules():
             try:
-                amended(constitution, content)
+                amend_constitution(constitution, content)
             except GovernanceError:
                 return "amendment-impossible"
             return ""
@@ -253,6 +262,6 @@ def _replace_poll(record: VotingRecord, poll: Poll) -> VotingRecord:
     return replace(record, polls=polls)
 
 
-def _at(record: VotingRecord, at: Micros) -> VotingRecord:
+def _advance_clock(record: VotingRecord, at: Micros) -> VotingRecord:
     invariant(at >= record.at, "governance.time-runs-forward", held=record.at, offered=at)
     return replace(record, at=at)

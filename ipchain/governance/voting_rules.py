@@ -6,7 +6,7 @@ Not here: their keys in a scenario, and how amendments change them (`constitutio
 from collections.abc import Mapping
 from fractions import Fraction
 
-from ipchain.governance.electorate import Chamber, one_each, votes
+from ipchain.governance.electorate import Chamber, assign_one_vote_each, votes
 from ipchain.names import OfficeId
 
 Members = Mapping[OfficeId, int]
@@ -15,7 +15,7 @@ Members = Mapping[OfficeId, int]
 
 def one_office_one_vote(weights: Members) -> tuple[Chamber, ...]:
     """Every member has one vote."""
-    return (Chamber("offices", one_each(tuple(weights))),)
+    return (Chamber("offices", assign_one_vote_each(tuple(weights))),)
 
 
 def weighted(weights: Members) -> tuple[Chamber, ...]:

@@ -38,7 +38,7 @@ SALT_BYTES: Final = 32
 BUCKET_BYTES: Final = 256
 """Texts are padded to a multiple of this size."""
 
-MOST_TEXT_BYTES: Final = 2_000
+MAX_TEXT_BYTES: Final = 2_000
 """Measured in UTF-8. A longer document is handed over by other means, and the text refers to it by its digest."""
 
 
@@ -101,7 +101,7 @@ class DepositContents(Struct, frozen=True, array_like=True):
 
 Vault = MutableMapping[DepositKey, DepositContents]
 
-Unread = Literal["not-named", "unreadable", "not-as-committed"]
+UnreadableReason = Literal["not-named", "unreadable", "not-as-committed"]
 """Why an office cannot read contents.
 
 It is not a reader; none of its keys decrypts them; or the submitting office committed to a different text.
@@ -124,10 +124,10 @@ class TextCipher(Protocol):
         ...
 
     def seal(self, binding: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
-        """Encrypt a text of at most `MOST_TEXT_BYTES` for these readers."""
+        """Encrypt a text of at most `MAX_TEXT_BYTES` for these readers."""
         ...
 
-    def open(self, binding: bytes, contents: Contents) -> Opening | Unread:
+    def open(self, binding: bytes, contents: Contents) -> Opening | UnreadableReason:
         """Decrypt the contents of the entry with this binding. Never raises."""
         ...
 
@@ -144,36 +144,36 @@ class TextCipher(Protocol):
         ...
 
 
-def commitment_of(network: str, binding: bytes, opening: Opening) -> bytes:
+def compute_commitment(network: str, binding: bytes, opening: Opening) -> bytes:
     """Return 32 bytes that bind the text without revealing it."""
     return digest(domain(network, DOMAIN) + encode((binding, opening)))
 
 
-def padded(opening: Opening) -> bytes:
+def pad_opening(opening: Opening) -> bytes:
     """Return the plaintext, padded to a whole number of buckets."""
     size = len(opening.text.encode())
-    invariant(size <= MOST_TEXT_BYTES and len(opening.salt) == SALT_BYTES, "contents.size-in-bounds", size=size)
+    invariant(size <= MAX_TEXT_BYTES and len(opening.salt) == SALT_BYTES, "contents.size-in-bounds", size=size)
     raw = encode(opening) + b"\x80"
     return raw + bytes(-len(raw) % BUCKET_BYTES)
 
 
-def unpadded(raw: bytes) -> Opening:
-    """Decode the result of `padded`. Raises EncodingError."""
+def unpad_opening(raw: bytes) -> Opening:
+    """Decode the result of `pad_opening`. Raises EncodingError."""
     body, padding_marker, _ = raw.rstrip(b"\0").rpartition(b"\x80")
     opening = decode(body, Opening)
-    if not padding_marker or len(opening.salt) != SALT_BYTES or len(opening.text.encode()) > MOST_TEXT_BYTES:
+    if not padding_marker or len(opening.salt) != SALT_BYTES or len(opening.text.encode()) > MAX_TEXT_BYTES:
         raise EncodingError("no text with a salt")
-    if padded(opening) != raw:
+    if pad_opening(opening) != raw:
         raise EncodingError("not padded to whole buckets")
     return opening
 
 
-def buckets_of(text: str) -> int:
+def count_buckets(text: str) -> int:
     """Return the padded length of a text in buckets, 1 to 8."""
-    return len(padded(Opening(text, bytes(SALT_BYTES)))) // BUCKET_BYTES
+    return len(pad_opening(Opening(text, bytes(SALT_BYTES)))) // BUCKET_BYTES
 
 
-def stand_in(buckets: int) -> str:
+def make_placeholder_text(buckets: int) -> str:
     """Return a placeholder text of this padded length."""
     return "withheld".ljust(BUCKET_BYTES * (buckets - 1), ".")
 
@@ -230,12 +230,12 @@ class IdealCipher:
         contents = Contents(
             self._draw_bytes(32),
             tuple((reader, self._draw_bytes(_SEALED_KEY_BYTES)) for reader in sorted(set(readers))),
-            self._draw_bytes(len(padded(opening)) + _CIPHER_OVERHEAD_BYTES),
+            self._draw_bytes(len(pad_opening(opening)) + _CIPHER_OVERHEAD_BYTES),
         )
         self._texts[binding, encode(contents)] = opening
         return contents
 
-    def open(self, binding: bytes, contents: Contents) -> Opening | Unread:
+    def open(self, binding: bytes, contents: Contents) -> Opening | UnreadableReason:
         """Return the text if this office is a reader."""
         if self.office not in contents.readers:
             return "not-named"

@@ -67,6 +67,6 @@ def count_check(verifier: Verifier) -> None:
         verifier.count.checked += 1
 
 
-def uncounted(verifier: Verifier) -> Verifier:
+def without_counting(verifier: Verifier) -> Verifier:
     """Return the underlying verifier, for checks that serve only the trace and must not be counted."""
     return verifier.inner if isinstance(verifier, CountingVerifier) else verifier

@@ -25,14 +25,14 @@ A simulated network has a slash in its name, so its signatures are invalid on an
 _DID_PATTERN: Final = re.compile(rf"did:ipchain:({NETWORK_NAME.pattern}):([A-Z]{{2}})", re.ASCII)
 
 
-def did_of(network: str, office: OfficeId) -> str:
+def format_did(network: str, office: OfficeId) -> str:
     """Return the DID of an office of this network."""
     did = f"did:ipchain:{network}:{office}"
     invariant(_DID_PATTERN.fullmatch(did) is not None, "did.well-formed", did=did)
     return did
 
 
-def parts_of(did: str) -> tuple[str, OfficeId] | None:
+def parse_did(did: str) -> tuple[str, OfficeId] | None:
     """Return the network and the office in a DID. Return None for any other string, including other DID methods."""
     match = _DID_PATTERN.fullmatch(did)
     return (match[1], OfficeId(match[2])) if match else None
@@ -59,7 +59,7 @@ def resolve(history: KeyHistory, office: OfficeId, height: Height) -> DidResolut
     if (office, KeyRole.EVENT) not in history.tenures:
         return None
 
-    did = did_of(history.network, office)
+    did = format_did(history.network, office)
     methods = []
     relationships = {}
     for role in KeyRole:

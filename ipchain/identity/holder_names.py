@@ -62,7 +62,7 @@ _PHONETIC_REPLACEMENTS: Final = (
 )  # fmt: skip
 """Letter groups in which systems of transliteration differ, each with its replacement. They are applied in order."""
 
-SHORTEST_WITH_ERROR: Final = 5
+MIN_LENGTH_FOR_TYPO: Final = 5
 """In a shorter name, a difference of one letter makes it a different name."""
 
 
@@ -86,7 +86,7 @@ class Spelling(Struct, frozen=True, array_like=True):
     address: str = ""
 
 
-def in_latin(text: str) -> str:
+def transliterate(text: str) -> str:
     """Transliterate the text to ASCII. An office calls this before it enrols a holder; the ledger never does."""
     from anyascii import anyascii  # noqa: PLC0415 - only a registry needs it
 
@@ -116,7 +116,7 @@ class Compared(Struct, frozen=True):
                 yield self.country, "address", word, number
 
 
-def compared(spelling: Spelling) -> Compared:
+def normalise_spelling(spelling: Spelling) -> Compared:
     """Normalise case, punctuation, legal form, abbreviations and transliteration."""
     all_words = _split_words(spelling.name)
     form, name_words = _split_legal_form([word for word in all_words if word not in _STOP_WORDS])
@@ -135,7 +135,7 @@ def compared(spelling: Spelling) -> Compared:
     )
 
 
-def likeness(first: Compared, second: Compared) -> Likeness:
+def compare_spellings(first: Compared, second: Compared) -> Likeness:
     """Compare two normalised spellings."""
     if first.country != second.country:
         return Likeness.NONE
@@ -199,7 +199,7 @@ def _fold_phonetically(word: str) -> str:
 def _differs_by_one_typo(first: str, second: str) -> bool:
     """Return whether one letter is missing, wrong, or swapped with the next."""
     shorter_length = min(len(first), len(second))
-    if shorter_length < SHORTEST_WITH_ERROR:
+    if shorter_length < MIN_LENGTH_FOR_TYPO:
         return False
     if re.sub(r"\D", "", first) != re.sub(r"\D", "", second):
         return False  # a different digit is not a typo: `Fund 1`, `Fund 2`

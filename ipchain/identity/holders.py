@@ -14,13 +14,13 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.identity.holder_names import Compared, Likeness, Spelling, compared, likeness
+from ipchain.identity.holder_names import Compared, Likeness, Spelling, compare_spellings, normalise_spelling
 from ipchain.names import OfficeId, PartyId
 
-MOST_CHARACTERS: Final = 200
+MAX_CHARACTERS: Final = 200
 """The maximum length of a name, an address, or the name of a record."""
 
-MOST_COMPARED: Final = 64
+MAX_CANDIDATES_PER_KEY: Final = 64
 """A spelling is compared with only this many of the newest records per index key, to bound the cost of an entry."""
 
 
@@ -58,7 +58,7 @@ class HolderRecord(Struct, frozen=True, array_like=True):
     version: int = 0
 
 
-Changed = tuple[HolderRecord, ...] | str
+HolderActResult = tuple[HolderRecord, ...] | str
 """The records that an act changed, or the reason code of a refusal. Empty if the act awaits a second office."""
 
 
@@ -78,7 +78,7 @@ class Holders:
         """The office that first requested each correction."""
         self._last_identifier = 0
 
-    def enter(self, office: OfficeId, act: HolderAct) -> Changed:
+    def enter(self, office: OfficeId, act: HolderAct) -> HolderActResult:
         """Execute an act of this office."""
         match act:
             case Enrol():
@@ -88,19 +88,19 @@ class Holders:
             case Split():
                 return self._split(office, act)
 
-    def _enrol(self, office: OfficeId, act: Enrol) -> Changed:
+    def _enrol(self, office: OfficeId, act: Enrol) -> HolderActResult:
         spelling = act.spelling
         required_texts = (act.record, act.party, spelling.name.strip(), spelling.country)
         if not all(required_texts):
             return "spelling-impossible"
-        if max(map(len, (*required_texts, spelling.name, spelling.address))) > MOST_CHARACTERS:
+        if max(map(len, (*required_texts, spelling.name, spelling.address))) > MAX_CHARACTERS:
             return "spelling-impossible"
         if not (spelling.name + spelling.address).isascii():
             return "spelling-impossible"
         if act.record in self.records:
             return "record-exists"
 
-        normalised = compared(spelling)
+        normalised = normalise_spelling(spelling)
         holder = self._find_best_match(normalised) or self._allocate_identifier()
         for key in normalised.keys():  # noqa: SIM118 - it is not a mapping
             self._by_key.setdefault(key, []).append((act.record, normalised))
@@ -112,9 +112,10 @@ class Holders:
         """Return the oldest of the holders that match best, or 0 if none matches."""
         candidates: dict[str, Compared] = {}
         for key in normalised.keys():  # noqa: SIM118 - it is not a mapping
-            candidates.update(self._by_key.get(key, [])[-MOST_COMPARED:])
+            candidates.update(self._by_key.get(key, [])[-MAX_CANDIDATES_PER_KEY:])
         scored_holders = {
-            (likeness(normalised, candidate), self.records[record].holder) for record, candidate in candidates.items()
+            (compare_spellings(normalised, candidate), self.records[record].holder)
+            for record, candidate in candidates.items()
         }
         best_score = max((score for score, _ in scored_holders), default=Likeness.NONE)
         if best_score > Likeness.NAME_ONLY:
@@ -126,7 +127,7 @@ class Holders:
             return holders_with_same_name[0]
         return 0
 
-    def _merge(self, office: OfficeId, act: Merge) -> Changed:
+    def _merge(self, office: OfficeId, act: Merge) -> HolderActResult:
         if act.first not in self.records or act.second not in self.records:
             return "record-unknown"
         older_holder, newer_holder = sorted((self.records[act.first].holder, self.records[act.second].holder))
@@ -142,7 +143,7 @@ class Holders:
             self._former_identifiers.setdefault(record, []).append(newer_holder)
         return self._move(moved_records, newer_holder, older_holder)
 
-    def _split(self, office: OfficeId, act: Split) -> Changed:
+    def _split(self, office: OfficeId, act: Split) -> HolderActResult:
         records = sorted(set(act.records))
         if not records or any(record not in self.records for record in records):
             return "record-unknown"
@@ -165,7 +166,9 @@ class Holders:
                 return identifier
         return 0
 
-    def _waits(self, office: OfficeId, correction: tuple[object, ...], records: Sequence[str]) -> Changed | None:
+    def _waits(
+        self, office: OfficeId, correction: tuple[object, ...], records: Sequence[str]
+    ) -> HolderActResult | None:
         """Register a request for a correction. Return the act's result while it must wait, or None to go ahead.
 
         The correction goes ahead when a second office requests it. A request lapses when one of its records changes.

@@ -12,7 +12,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.encoding import decode_under, encode
+from ipchain.encoding import decode_by_verb, encode
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.purposes import REVOKE_PURPOSE, ROTATE_PURPOSE, KeyRole
@@ -67,7 +67,7 @@ class SignedChange(Struct, frozen=True):
     by_others: Mapping[OfficeId, bytes] = {}
 
 
-def signature_of(change: KeyChange, network: str, signer: OfficeId, secret: Secret) -> bytes:
+def sign_key_change(change: KeyChange, network: str, signer: OfficeId, secret: Secret) -> bytes:
     """Sign a change with a key of the office `signer`."""
     return Ed25519Signer(signer, network, secret.expose()).sign(change.purpose, change.statement())
 
@@ -113,7 +113,7 @@ def encode_key_act(act: KeyAct) -> tuple[str, bytes]:
 
 def decode_key_act(kind: str, payload: bytes) -> KeyAct:
     """Decode a key change. Raises EncodingError."""
-    act = decode_under(kind, payload, VERBS)
+    act = decode_by_verb(kind, payload, VERBS)
     if act.role not in _ROLES:
         raise EncodingError(f"no such key: {act.role}")
     if isinstance(act, KeyRevocation) and list(act.by_others) != sorted(dict(act.by_others).items()):
@@ -121,7 +121,7 @@ def decode_key_act(kind: str, payload: bytes) -> KeyAct:
     return act
 
 
-def act_of_change(signed: SignedChange) -> KeyAct:
+def to_key_act(signed: SignedChange) -> KeyAct:
     """Convert a signed change to its ledger form."""
     change = signed.change
     if isinstance(change, RotateKey):
@@ -134,7 +134,7 @@ def act_of_change(signed: SignedChange) -> KeyAct:
     )
 
 
-def change_of_act(act: KeyAct) -> SignedChange:
+def to_signed_change(act: KeyAct) -> SignedChange:
     """Convert a ledger entry back to a signed change."""
     role = KeyRole(act.role)
     if isinstance(act, KeyRotation):

@@ -18,7 +18,7 @@ from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedChange
-from ipchain.identity.keys import signed_with
+from ipchain.identity.keys import is_signed_with_key
 from ipchain.identity.office_signer import MembersVerifier, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height, OfficeId
@@ -126,7 +126,7 @@ class KeyHistory(Struct, frozen=True):
         keys = {office: self.key_at(office, role, height) for office, key_role in self.tenures if key_role is role}
         return {office: key for office, key in keys.items() if key is not None}
 
-    def is_without(self, office: OfficeId, role: KeyRole) -> bool:
+    def has_revoked_key(self, office: OfficeId, role: KeyRole) -> bool:
         """Return whether the office's newest key in this role is revoked."""
         tenures = self.tenures.get((office, role), ())
         return bool(tenures) and tenures[-1].revoked
@@ -142,7 +142,7 @@ class KeyHistory(Struct, frozen=True):
             self.network, self.keys_at(KeyRole.CONSENSUS, height), self.keys_at(KeyRole.EVENT, height)
         )
 
-    def contested_at(self, office: OfficeId, height: Height) -> bool:
+    def is_contestable_at(self, office: OfficeId, height: Height) -> bool:
         """Return whether the office's entry at this height may be a thief's. It stays, but can be contested."""
         return any(
             tenure.holds_at(height) and tenure.contested_after is not None and height > tenure.contested_after
@@ -162,14 +162,16 @@ class Renewal(Struct, frozen=True):
     begins_epoch: bool = False
 
 
-def first_keys(network: str, members: Mapping[OfficeId, PublicKeys]) -> KeyHistory:
+def build_initial_key_history(network: str, members: Mapping[OfficeId, PublicKeys]) -> KeyHistory:
     """Build the history of a new network, in which every key is valid from height 0."""
     return KeyHistory(
         network, {(office, role): (Tenure(keys.of(role), 0),) for office, keys in members.items() for role in KeyRole}
     )
 
 
-def changed(history: KeyHistory, signed: SignedChange, height: Height, next_epoch: Height) -> tuple[KeyHistory, Reason]:
+def apply_key_change(
+    history: KeyHistory, signed: SignedChange, height: Height, next_epoch: Height
+) -> tuple[KeyHistory, Reason]:
     """Apply a change entered in the block at `height`. Return the new history, or the old one and the reason.
 
     `next_epoch` is the first height of the next epoch, and must be greater than `height`.
@@ -191,7 +193,7 @@ def changed(history: KeyHistory, signed: SignedChange, height: Height, next_epoc
     return replace(history, tenures={**history.tenures, office_and_role: tenures}), ""
 
 
-def followed(
+def apply_key_notice(
     history: KeyHistory, office: OfficeId, valid: bytes | None, revoked: bytes, since: Height
 ) -> tuple[KeyHistory, list[KeyChange]]:
     """Apply the identity registry's notice about an event key. Return the new history and the changes made.
@@ -288,4 +290,4 @@ def _is_signed_by_other_offices(history: KeyHistory, signed: SignedChange, heigh
 
 
 def _is_signed_with(history: KeyHistory, signed: SignedChange, office: OfficeId, key: bytes, signature: bytes) -> bool:
-    return signed_with(key, history.network, office, signed.change.purpose, signed.change.statement(), signature)
+    return is_signed_with_key(key, history.network, office, signed.change.purpose, signed.change.statement(), signature)

@@ -44,7 +44,7 @@ class KeyRing:
         """Add a key."""
         self._signers[key] = signer
 
-    def unknown_to(self, keys_on_ledger: Collection[bytes]) -> Signer | None:
+    def find_unregistered_signer(self, keys_on_ledger: Collection[bytes]) -> Signer | None:
         """Return the signer of a key that is not on the ledger yet, if there is one."""
         for key, signer in self._signers.items():
             if key is not None and key not in keys_on_ledger:

@@ -64,7 +64,7 @@ class Verifier(Protocol):
         ...
 
 
-def forged_one_by_one(
+def find_forged_one_by_one(
     verifier: Verifier, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
 ) -> tuple[int, ...]:
     """Implement `Verifier.forged` by verifying each signature."""
@@ -144,27 +144,29 @@ class Ed25519Verifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of the invalid signatures, verifying them one by one."""
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "Ed25519Verifier":
         """Return self: these keys never change."""
         return self
 
 
-def signed_with(key: bytes, network: str, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
+def is_signed_with_key(
+    key: bytes, network: str, office: OfficeId, purpose: str, statement: bytes, signature: bytes
+) -> bool:
     """Return whether this public key made the signature. Never raises, even if a peer sent a malformed key."""
     if len(key) != PUBLIC_KEY_BYTES:
         return False
     return Ed25519Verifier(network, {office: key}).verify(office, purpose, statement, signature)
 
 
-Signed = dict[bytes, tuple[bytes, dict[OfficeId, Signature]]]
+SignaturesByStatement = dict[bytes, tuple[bytes, dict[OfficeId, Signature]]]
 """For each statement: the second half of its ideal signature, which all signers share, and each office's signature.
 
 An ideal signature is a digest of network, signer and purpose, followed by a digest of the statement.
 """
 
-MadeSignatures = dict[str, Signed]
+SignaturesByPurpose = dict[str, SignaturesByStatement]
 """The ideal signatures made so far, by purpose."""
 
 _ENTRY_PURPOSE: Final = "transaction"
@@ -182,7 +184,7 @@ class IdealSignatures:
     def __init__(self, network: str, size_bytes: int = SIGNATURE_BYTES) -> None:
         self._size_bytes = size_bytes
         self._network = network
-        self._by_purpose: MadeSignatures = {}
+        self._by_purpose: SignaturesByPurpose = {}
         self._entries: defaultdict[OfficeId, dict[bytes, Signature]] = defaultdict(dict)
 
     def signer(self, office: OfficeId) -> "IdealSigner":
@@ -207,7 +209,7 @@ class IdealSignatures:
                 return ()
         except (KeyError, TypeError):
             pass  # an office has not signed, or `offices` is empty
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "IdealSignatures":
         """Return self: ideal keys never change."""
@@ -230,7 +232,7 @@ class SigningVerifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of the invalid signatures."""
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "SigningVerifier":
         """Return self: it knows only the initial keys."""
@@ -251,7 +253,7 @@ class IdealSigner:
         self,
         office: OfficeId,
         network: str,
-        by_purpose: MadeSignatures,
+        by_purpose: SignaturesByPurpose,
         entries: dict[bytes, Signature] | None = None,
         size_bytes: int = SIGNATURE_BYTES,
     ) -> None:
@@ -260,7 +262,7 @@ class IdealSigner:
         self._network = network
         self._by_purpose = by_purpose
         self._entries = {} if entries is None else entries
-        self._purposes: dict[str, tuple[bytes, Signed]] = {}
+        self._purposes: dict[str, tuple[bytes, SignaturesByStatement]] = {}
         """By purpose: this office's half of every signature, and what all offices have signed."""
 
     def sign(self, purpose: str, statement: bytes) -> Signature:

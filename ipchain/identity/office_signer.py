@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
-from ipchain.identity.purposes import KeyRole, role_of
+from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.identity.secret import Secret
 from ipchain.names import Height, OfficeId, Signature
 
@@ -60,7 +60,7 @@ class OfficeSigner:
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """Sign the domain and the statement with Ed25519. Raise InvariantViolation for an unknown purpose."""
-        return self._signers[role_of(purpose)].sign(purpose, statement)
+        return self._signers[get_key_role(purpose)].sign(purpose, statement)
 
     def about(self, height: Height) -> "OfficeSigner":
         """Return self: these keys never change."""
@@ -86,13 +86,13 @@ class MembersVerifier:
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """Return whether the office's key for this purpose made the signature."""
-        return self._verifiers[role_of(purpose)].verify(office, purpose, statement, signature)
+        return self._verifiers[get_key_role(purpose)].verify(office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of invalid signatures."""
-        return self._verifiers[role_of(purpose)].forged(purpose, statement, offices, signatures)
+        return self._verifiers[get_key_role(purpose)].forged(purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "MembersVerifier":
         """Return self. `key_history.HistoricalVerifier` handles changing keys."""

@@ -49,11 +49,11 @@ PUBLIC_KEYS_PURPOSE: Final = "public-keys"
 ROTATE_PURPOSE: Final = "rotate-key"
 REVOKE_PURPOSE: Final = "revoke-key"
 
-OF_NAMED_KEYS: Final = frozenset({PUBLIC_KEYS_PURPOSE, ROTATE_PURPOSE, REVOKE_PURPOSE})
+KEY_MANAGEMENT_PURPOSES: Final = frozenset({PUBLIC_KEYS_PURPOSE, ROTATE_PURPOSE, REVOKE_PURPOSE})
 """Purposes about keys themselves. The key that signs is named beside the signature, and may have any role."""
 
 
-def role_of(purpose: str) -> KeyRole:
+def get_key_role(purpose: str) -> KeyRole:
     """Return the role that signs for this purpose. Raises InvariantViolation for an unknown purpose."""
     role = ROLE_OF_PURPOSE.get(purpose)
     if role is None:

@@ -22,20 +22,20 @@ from ipchain.encoding import decode, size_bytes
 from ipchain.errors import EncodingError, invariant
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.council import Council
-from ipchain.governance.link_changes import change_in
+from ipchain.governance.link_changes import parse_link_change
 from ipchain.identity.holders import HolderAct, HolderRecord
 from ipchain.identity.key_changes import KeyChange
-from ipchain.interop.exchange import ABOUT_RIGHTS, Copied, Exchange
+from ipchain.interop.exchange import CARGO_BY_PACKET_KIND, CopyResult, Exchange
 from ipchain.interop.following import Following
-from ipchain.interop.hash_lock import Locks
+from ipchain.interop.hash_lock import HashLocks
 from ipchain.interop.inbox import Inbox
-from ipchain.interop.link import Link, named_in, releasing
-from ipchain.interop.link_end import ITEMS_SHOWN, LinkEnd, Stamp, about_packet, unsigned
+from ipchain.interop.link import Link, format_release_version, parse_signers_version
+from ipchain.interop.link_end import MAX_ITEMS_PER_VIEW, LinkEnd, Stamp, get_packet_event_fields, strip_entry_from_stamp
 from ipchain.interop.outbox import Outbox
 from ipchain.interop.packets import (
+    AUTOMATIC_PACKET_KINDS,
     NO_OFFICE,
     NO_RIGHT,
-    OF_THE_BORDER,
     BorderAct,
     Decision,
     Handover,
@@ -54,12 +54,12 @@ from ipchain.interop.packets import (
     Signers,
     Take,
     decode_border_act,
-    news_in,
-    reference_of,
+    get_news,
+    get_request_reference,
 )
 from ipchain.interop.proofs import Proof
 from ipchain.interop.publishing import PIECE_BYTES
-from ipchain.interop.registry import Identities, notices_of
+from ipchain.interop.registry import Identities, split_into_notices
 from ipchain.interop.sharing import Sharing
 from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
@@ -69,7 +69,7 @@ from ipchain.rights.reasons import REASONS
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.record_items import encode_items
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import RequestDecision, Sent
+from ipchain.rights.requests import OutgoingRequest, RequestDecision
 from ipchain.rights.ruling import Refused, Ruling
 from ipchain.rights.view import EntryAt
 from ipchain.trace import (
@@ -83,14 +83,22 @@ from ipchain.trace import (
     ProofRefused,
 )
 
-__all__ = ["ITEMS_SHOWN", "MOST_PACKET_BYTES", "Border", "Executed", "Happened", "LinkEnd", "is_late"]
+__all__ = [
+    "MAX_ITEMS_PER_VIEW",
+    "MAX_PACKET_BYTES",
+    "Border",
+    "ExecutionEvent",
+    "ExecutionResult",
+    "LinkEnd",
+    "is_late",
+]
 
-MOST_PACKET_BYTES: Final = 16 * 1024
+MAX_PACKET_BYTES: Final = 16 * 1024
 """Half the size limit of an entry. The other half has room for the Merkle path and 200 signatures."""
 
-Happened = BorderEvent | KeyChangeApplied
+ExecutionEvent = BorderEvent | KeyChangeApplied
 
-Executed = tuple[Receipt, tuple[Happened, ...]]
+ExecutionResult = tuple[Receipt, tuple[ExecutionEvent, ...]]
 """The receipt of an entry and its events. The office that records an event fills in its own code."""
 
 
@@ -146,7 +154,7 @@ class Border:
         self._ends: dict[str, LinkEnd] = {}
         for link in links:
             initial_signers = Signers(0, tuple(sorted(link.notaries or validators)))
-            self._ends[link.id] = LinkEnd(link, Outbox(link, initial_signers), Inbox(link), Locks(link))
+            self._ends[link.id] = LinkEnd(link, Outbox(link, initial_signers), Inbox(link), HashLocks(link))
         invariant(len(self._ends) == len(links), "border.links-distinct", links=[link.id for link in links])
         self._sharing = Sharing(self._ends, registers, self._exchange)
         self.has_links: Final = bool(links)
@@ -155,7 +163,7 @@ class Border:
         """Return the state of the named link, which must not be modified, or None if there is no such link."""
         return self._ends.get(link)
 
-    def execute(self, height: Height, index: int, at: Micros, signed: SignedTransaction) -> Executed:
+    def execute(self, height: Height, index: int, at: Micros, signed: SignedTransaction) -> ExecutionResult:
         """Execute an entry that has one of the border's verbs, in a block with the ledger time `at`."""
         refusal = self._registers.open_entry(signed)
         if refusal == "repeated":
@@ -227,7 +235,7 @@ class Border:
         if announcements := self._sharing.announce_edition(height, at):
             return announcements
 
-        link_id, signers = named_in(version) or ("", None)
+        link_id, signers = parse_signers_version(version) or ("", None)
         if signers is None or link_id not in self._ends:
             return []
         end = self._ends[link_id]
@@ -239,12 +247,12 @@ class Border:
             # Ask the peer to resend its record items, and resend ours.
             stamp = (NO_OFFICE, height, link_id, at, "", "")
             events.append(end.post(self._registers, stamp, end.next_packet("again")))
-            events += self._sharing.list_again(end, stamp)
+            events += self._sharing.resend_all(end, stamp)
         return events
 
     def _apply_link_change(self, version: str) -> None:
         """Change a link's notaries or its required signatures, if the version string asks for that."""
-        change = change_in(version)
+        change = parse_link_change(version)
         if change is None or change.link not in self._ends:
             return
         end = self._ends[change.link]
@@ -267,7 +275,7 @@ class Border:
 
     # ---- send, take and settle -------------------------------------------------------------------
 
-    def _send(self, entry: _Entry, end: LinkEnd, act: Send) -> Executed:
+    def _send(self, entry: _Entry, end: LinkEnd, act: Send) -> ExecutionResult:
         link = end.link
         if reason := end.inbox.refusal(entry.at):
             return self._close(entry, Refused(reason), act.right), ()
@@ -275,15 +283,15 @@ class Border:
         if bool(act.hashlock) != needs_hashlock:
             return self._close(entry, Refused("other-mechanism"), act.right), ()
 
-        request: Sent | None = None
+        request: OutgoingRequest | None = None
         notice: Decision | None = None
         if act.kind == "decision":
             decision = self.following.decision(act.entry)
             if isinstance(decision, str):
                 return self._close(entry, Refused(decision)), ()
             notice = decision
-        elif act.kind in ABOUT_RIGHTS:
-            result = self._exchange.send(act, ABOUT_RIGHTS[act.kind], entry.place)
+        elif act.kind in CARGO_BY_PACKET_KIND:
+            result = self._exchange.send(act, CARGO_BY_PACKET_KIND[act.kind], entry.place)
             if isinstance(result, Refused):
                 return self._close(entry, result, act.right), ()
             request = result
@@ -306,21 +314,23 @@ class Border:
             is_title_or_licence = act.kind == "title" or request.licence is not None
             if is_title_or_licence and link.id in self._registers.neighbours.shares:
                 return self._send_with_items(entry, end, packet, request)
-        if size_bytes(packet) > MOST_PACKET_BYTES:
+        if size_bytes(packet) > MAX_PACKET_BYTES:
             return self._close(entry, Refused("packet-too-long"), act.right), ()
 
         event = end.post(self._registers, entry.stamp, packet)
         self._sharing.note_dossier(packet)
         return self._close(entry, request.ruling if request else None, packet.right), (event,)
 
-    def _send_with_items(self, entry: _Entry, end: LinkEnd, packet: Packet, request: Sent) -> Executed:
+    def _send_with_items(
+        self, entry: _Entry, end: LinkEnd, packet: Packet, request: OutgoingRequest
+    ) -> ExecutionResult:
         """Send a request together with the record items that the peer lacks.
 
         Items need a signed proof and a hash-locked title has none, so its items go in a separate packet.
         """
         right_id = packet.right
         reference = entry.signed.content.reference.partition("/to/")[0]
-        if size_bytes((packet, reference, request.licence)) > MOST_PACKET_BYTES - PIECE_BYTES:
+        if size_bytes((packet, reference, request.licence)) > MAX_PACKET_BYTES - PIECE_BYTES:
             return self._close(entry, Refused("packet-too-long"), right_id), ()
 
         receipt = self._exchange.close(
@@ -328,11 +338,11 @@ class Border:
         )
         if packet.hashlock:
             packet_event = end.post(self._registers, entry.stamp, packet)
-            item_events = self._sharing.list_news(end, unsigned(entry.stamp), right_id)
+            item_events = self._sharing.send_updates(end, strip_entry_from_stamp(entry.stamp), right_id)
             return receipt, (packet_event, *item_events)
         return receipt, tuple(self._sharing.request(end, entry.stamp, right_id, packet, reference, request.licence))
 
-    def _receive(self, entry: _Entry, end: LinkEnd, act: Take | Settle) -> Executed:
+    def _receive(self, entry: _Entry, end: LinkEnd, act: Take | Settle) -> ExecutionResult:
         """Verify a submitted proof, and process the packet, reply or handover that it proves."""
         try:
             proof = decode(act.proof, Proof)
@@ -341,7 +351,7 @@ class Border:
         item = proof.item
         if isinstance(item, Reply) != isinstance(act, Settle):
             return self._refuse_proof(entry, "proof-unreadable")
-        if self._sharing.is_too_early(end.link.id, news_in(item)):
+        if self._sharing.is_too_early(end.link.id, get_news(item)):
             return self._refuse_proof(entry, "out-of-order")
         if reason := end.inbox.admit(proof, entry.at):
             return self._refuse_proof(entry, reason)
@@ -357,7 +367,7 @@ class Border:
                     return receipt, ()
                 return receipt, (MembersBelieved(*entry.stamp[:4], signers.epoch, signers.offices, proof.signers),)
 
-    def _take(self, entry: _Entry, end: LinkEnd, packet: Packet, proof: Proof) -> Executed:
+    def _take(self, entry: _Entry, end: LinkEnd, packet: Packet, proof: Proof) -> ExecutionResult:
         """Copy the packet's record items, then answer the packet or hold it for a clerk's review."""
         copied, copy_events = self._sharing.copy(entry.stamp, entry.place, packet)
         needs_review = packet.kind == "extension" and packet.to_office in end.link.reviewers
@@ -366,7 +376,9 @@ class Border:
             end.in_review[packet.number] = packet
             self._reviews.append(_build_review_entry(packet))
             receipt = self._exchange.close(entry.place, entry.signed, packet.right, NO_OFFICE, None, copied)
-            event = PacketHeld(*entry.stamp, *about_packet(packet), packet.to_office, proof.head.epoch, proof.signers)
+            event = PacketHeld(
+                *entry.stamp, *get_packet_event_fields(packet), packet.to_office, proof.head.epoch, proof.signers
+            )
             return receipt, (*copy_events, event)
 
         receipt, events = self._answer(entry, end, packet, copied, proof)
@@ -378,19 +390,19 @@ class Border:
         self._reviews = []
         return reviews
 
-    def _end_review(self, entry: _Entry, end: LinkEnd, act: Open) -> Executed:
+    def _end_review(self, entry: _Entry, end: LinkEnd, act: Open) -> ExecutionResult:
         packet = end.in_review[act.packet.number]
         if act != _build_review_entry(packet):
             return self._close(entry, Refused("unknown-packet")), ()
         if entry.place.office != packet.to_office:
             return self._close(entry, Refused("not-designated"), packet.right), ()
-        return self._answer(entry, end, end.in_review.pop(packet.number), Copied(), None)
+        return self._answer(entry, end, end.in_review.pop(packet.number), CopyResult(), None)
 
     def _answer(
-        self, entry: _Entry, end: LinkEnd, packet: Packet, copied: Copied | None, proof: Proof | None
-    ) -> Executed:
+        self, entry: _Entry, end: LinkEnd, packet: Packet, copied: CopyResult | None, proof: Proof | None
+    ) -> ExecutionResult:
         """Decide on a packet and append the reply. `proof` is None after a review, when expiry no longer counts."""
-        further_events: Sequence[Happened] = ()
+        further_events: Sequence[ExecutionEvent] = ()
         decision: RequestDecision | None
         if proof is None:
             decision = self._exchange.judge(packet, entry.place)
@@ -407,12 +419,12 @@ class Border:
 
         # A plain reply is appended before the entry is recorded. One that may carry record items is appended after.
         reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)
-        border_stamp = unsigned(entry.stamp)
+        border_stamp = strip_entry_from_stamp(entry.stamp)
         is_plain_reply = copied is None or bool(copied.reason) or right_id not in self._registers.records
         if is_plain_reply:
             end.put(self._registers, entry.stamp, reply)
         receipt = self._exchange.close(
-            entry.place, entry.signed, right_id, packet.to_office, decision, copied, reference_of(packet)
+            entry.place, entry.signed, right_id, packet.to_office, decision, copied, get_request_reference(packet)
         )
         if not is_plain_reply:
             reply, further_events = self._sharing.reply(end, border_stamp, right_id, reply)
@@ -420,16 +432,16 @@ class Border:
         if packet.kind == "edition" and not reason:
             self._sharing.note_edition(end.link.id)
         elif packet.kind == "again" and not reason:
-            further_events = self._sharing.list_again(end, border_stamp)
+            further_events = self._sharing.resend_all(end, border_stamp)
 
         epoch, signers = (proof.head.epoch, proof.signers) if proof else (0, ())
         event = PacketTaken(
-            *entry.stamp, *about_packet(packet), packet.to_office, packet.expires_at, reason, reply.number,
+            *entry.stamp, *get_packet_event_fields(packet), packet.to_office, packet.expires_at, reason, reply.number,
             epoch, signers,
         )  # fmt: skip
         return receipt, (event, *further_events)
 
-    def _judge(self, entry: _Entry, packet: Packet, copied: Copied | None = None) -> RequestDecision | None:
+    def _judge(self, entry: _Entry, packet: Packet, copied: CopyResult | None = None) -> RequestDecision | None:
         """Decide on the packet's request. Return None for a valid packet that carries no request."""
         if is_late(packet, entry.at):
             return RequestDecision(Refused("too-late"))
@@ -437,7 +449,7 @@ class Border:
             return RequestDecision(Refused(copied.reason))
         if packet.kind in {"items", "again"} and packet.link not in self._registers.neighbours.shares:
             return RequestDecision(Refused("other-mechanism"))
-        if packet.kind in {"heartbeat", *OF_THE_BORDER}:
+        if packet.kind in {"heartbeat", *AUTOMATIC_PACKET_KINDS}:
             return None if packet.dossier is None else RequestDecision(Refused("unreadable"))
 
         decision = self._exchange.judge(packet, entry.place)
@@ -445,7 +457,7 @@ class Border:
             self._sharing.note_dossier(packet)
         return decision
 
-    def _settle(self, entry: _Entry, end: LinkEnd, reply: Reply, proof: Proof) -> Executed:
+    def _settle(self, entry: _Entry, end: LinkEnd, reply: Reply, proof: Proof) -> ExecutionResult:
         """Process the reply to a packet of this ledger. Its record items count even if the packet was released."""
         packet = end.unsettled.get(reply.answers)
         copied, copy_events = self._sharing.copy(entry.stamp, entry.place, reply)
@@ -462,12 +474,12 @@ class Border:
         receipt, events = self._record_answer(entry, packet, reason, proof.head.epoch, proof.signers, copied)
         return receipt, (*copy_events, *events)
 
-    def _release(self, entry: _Entry, end: LinkEnd, number: int) -> Executed:
+    def _release(self, entry: _Entry, end: LinkEnd, number: int) -> ExecutionResult:
         """Stop waiting for the reply to a packet, if a motion has allowed that."""
         if number not in end.unsettled:
             return self._close(entry, Refused("unknown-packet")), ()
         packet = end.unsettled[number]
-        if releasing(end.link.id, number) not in self._adopted:
+        if format_release_version(end.link.id, number) not in self._adopted:
             return self._close(entry, Refused("not-released"), packet.right), ()
         if self._registers.has(clauses.SHARED_RECORDS) and not is_late(packet, entry.at):
             return self._close(entry, Refused("not-expired"), packet.right), ()
@@ -482,19 +494,21 @@ class Border:
         reason: str,
         epoch: int = 0,
         signers: tuple[OfficeId, ...] = (),
-        copied: Copied | None = None,
-    ) -> Executed:
+        copied: CopyResult | None = None,
+    ) -> ExecutionResult:
         """Record the outcome of a packet that this ledger sent. `reason` is empty if the peer accepted it."""
         decision = self._exchange.answered(packet, packet.right, reason, entry.place)
-        event = PacketSettled(*entry.stamp, *about_packet(packet), packet.to_office, reason, epoch, signers)
+        event = PacketSettled(*entry.stamp, *get_packet_event_fields(packet), packet.to_office, reason, epoch, signers)
         receipt = self._exchange.close(
-            entry.place, entry.signed, packet.right, packet.from_office, decision, copied, reference_of(packet)
+            entry.place, entry.signed, packet.right, packet.from_office, decision, copied, get_request_reference(packet)
         )
         return receipt, (event,)
 
     # ---- decisions and identities ----------------------------------------------------------------
 
-    def _take_notice(self, entry: _Entry, link: Link, packet: Packet) -> tuple[Refused | None, Sequence[Happened]]:
+    def _take_notice(
+        self, entry: _Entry, link: Link, packet: Packet
+    ) -> tuple[Refused | None, Sequence[ExecutionEvent]]:
         """Apply the peer's notice of a decision, a key or a holder. Return the refusal, if any, and the events."""
         if is_late(packet, entry.at):
             return Refused("too-late"), ()
@@ -512,7 +526,7 @@ class Border:
             case _:
                 return Refused("unreadable"), ()
 
-    def _enter_holder(self, entry: _Entry, act: HolderAct) -> Executed:
+    def _enter_holder(self, entry: _Entry, act: HolderAct) -> ExecutionResult:
         """Enrol, merge or split holders on the identity registry, and notify the other ledgers."""
         if not self.identities.is_registry:
             return self._close(entry, Refused("not-the-registry")), ()
@@ -523,7 +537,7 @@ class Border:
             return replace(self._close(entry, None), outcome="pending"), ()
 
         packet_events: list[BorderEvent] = []
-        for notice in notices_of(result):
+        for notice in split_into_notices(result):
             packet_events += self._announce(entry, "holder", notice)
         holder_events = [_build_holder_event(entry, record) for record in result]
         return self._close(entry, None), (*holder_events, *packet_events)
@@ -542,7 +556,7 @@ class Border:
 
     def _lock(self, entry: _Entry, end: LinkEnd, packet: Packet) -> Receipt:
         """Lock an incoming title. The law is checked now, so that the owner need not reveal the secret in vain."""
-        reason = end.locks.refusal_to_lock(packet)
+        reason = end.locks.check_lock(packet)
         if not reason and entry.place.office != packet.to_office:
             reason = "not-designated"
         if not reason:
@@ -556,7 +570,7 @@ class Border:
         end.locks.lock(packet)
         return self._close(entry, None, packet.right)
 
-    def _open(self, entry: _Entry, end: LinkEnd, packet: Packet, secret: bytes) -> Executed:
+    def _open(self, entry: _Entry, end: LinkEnd, packet: Packet, secret: bytes) -> ExecutionResult:
         """Open a hash lock. The sender then settles the packet; the receiver takes it."""
         if reason := end.locks.open(packet, secret, entry.at):
             return self._close(entry, Refused(reason), packet.right), ()
@@ -566,12 +580,14 @@ class Border:
         decision = self._judge(entry, packet)
         reason = decision.ruling.reason if decision else ""
         # A hash lock has no reply and no proof, hence no reply number, epoch or signers.
-        event = PacketTaken(*entry.stamp, *about_packet(packet), packet.to_office, packet.expires_at, reason, -1, 0, ())
+        event = PacketTaken(
+            *entry.stamp, *get_packet_event_fields(packet), packet.to_office, packet.expires_at, reason, -1, 0, ()
+        )
         return self._exchange.close(entry.place, entry.signed, packet.right, packet.to_office, decision), (event,)
 
     # ---- results ---------------------------------------------------------------------------------
 
-    def _refuse_proof(self, entry: _Entry, reason: str) -> Executed:
+    def _refuse_proof(self, entry: _Entry, reason: str) -> ExecutionResult:
         return self._close(entry, Refused(reason)), (ProofRefused(*entry.stamp, reason),)
 
     def _close(self, entry: _Entry, ruling: Ruling | None, right: RightId = NO_RIGHT) -> Receipt:

@@ -28,7 +28,7 @@ from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Block, Header, batch_digest
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.ledger.merkle import is_member, membership_path
+from ipchain.ledger.merkle import compute_audit_path, is_member
 from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
 from ipchain.names import Digest, Height, Micros, OfficeId
 
@@ -83,7 +83,9 @@ def vouch(block: Digest, index: int, signer: Signer) -> bytes:
     return signer.sign(VOUCHER_PURPOSE, encode((block, index)))
 
 
-def issue(block: Block, proof: Proof | None, index: int, signer: Signer, *, vouches: bool = True) -> Certificate:
+def issue_certificate(
+    block: Block, proof: Proof | None, index: int, signer: Signer, *, vouches: bool = True
+) -> Certificate:
     """Issue the certificate of the entry at `index` of this block. With `vouches`, the issuer adds its voucher."""
     bodies = [entry.body for entry in block.batch.entries]
     return Certificate(
@@ -93,14 +95,14 @@ def issue(block: Block, proof: Proof | None, index: int, signer: Signer, *, vouc
         proposed_at=block.batch.proposed_at,
         entry=block.batch.entries[index],
         index=index,
-        path=membership_path(bodies, index),
+        path=compute_audit_path(bodies, index),
         proof=proof,
         signature=signer.sign(PURPOSE, block.header.digest),
         vouchers=((signer.office, vouch(block.header.digest, index, signer)),) if vouches else (),
     )
 
 
-def check(
+def check_certificate(
     certificate: Certificate,
     members: Membership,
     verifier: Verifier,

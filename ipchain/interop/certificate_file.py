@@ -29,11 +29,11 @@ from ipchain.identity.keys import Signer
 from ipchain.interop.certificate import Certificate
 from ipchain.names import Height, OfficeId
 from ipchain.rights.view import Owners, RightView
-from ipchain.text_files import text_in
+from ipchain.text_files import decode_text
 
 SUFFIX: Final = ".certificate.txt"
 PURPOSE: Final = "extract"
-MOST_BYTES: Final = 1024 * 1024
+MAX_FILE_BYTES: Final = 1024 * 1024
 """The size limit of a certificate file or a keys file."""
 
 NO_CERTIFICATE: Final = "no-certificate"
@@ -111,7 +111,7 @@ _PROOF_TYPES: Final = {"": type(None)} | {
 }
 
 
-def with_extract(
+def attach_extract(
     network: str, certificate: Certificate, view: RightView, height: Height, on: date, signer: Signer
 ) -> CertificateFile:
     """Combine the certificate with an extract from this view of the right, and sign both as the issuer."""
@@ -133,7 +133,7 @@ def with_extract(
     return replace(unsigned, signature=signer.sign(PURPOSE, unsigned.statement))
 
 
-def certificate_text(file: CertificateFile) -> bytes:
+def format_certificate(file: CertificateFile) -> bytes:
     """Return the bytes of the file: ASCII in short lines."""
     model = next(name for name, proof_type in _PROOF_TYPES.items() if type(file.certificate.proof) is proof_type)
     body = _Written(file.network, model, encode(file.certificate), file.extract, file.signature)
@@ -144,9 +144,9 @@ def certificate_text(file: CertificateFile) -> bytes:
 
 def read_certificate(raw: bytes) -> CertificateFile:
     """Parse the single certificate in these bytes. Raises NotRead."""
-    if len(raw) > MOST_BYTES:
+    if len(raw) > MAX_FILE_BYTES:
         raise NotRead(TOO_LARGE)
-    text = _extract_base64(text_in(raw))
+    text = _extract_base64(decode_text(raw))
 
     try:
         body_bytes = base64.b64decode(text, validate=True)

@@ -21,16 +21,16 @@ from ipchain.consensus.catalogue import MODELS, certified_by
 from ipchain.consensus.quorum import weak_certificate
 from ipchain.encoding import encode
 from ipchain.identity.key_history import KeyHistory, Tenure
-from ipchain.identity.keys import forged_one_by_one, signed_with
-from ipchain.identity.purposes import KeyRole, role_of
+from ipchain.identity.keys import find_forged_one_by_one, is_signed_with_key
+from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.interop import certificate, certificate_file
 from ipchain.interop.certificate_file import CertificateFile
-from ipchain.interop.extract_check import contradiction
+from ipchain.interop.extract_check import find_contradiction
 from ipchain.ledger import transaction
 from ipchain.ledger.chain import Chain
 from ipchain.names import Height, OfficeId
-from ipchain.text_files import text_in
+from ipchain.text_files import decode_text
 
 SUFFIX: Final = ".keys.json"
 SIMULATED: Final = "simulated/"
@@ -115,7 +115,7 @@ class ConsortiumKeys(Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
         return KeyHistory(self.network, {owner: tuple(periods) for owner, periods in tenures.items()})
 
 
-def seats_of(roster: Roster) -> Iterator[Seats]:
+def list_seats(roster: Roster) -> Iterator[Seats]:
     """Yield each successive membership of the roster."""
     height: Height | None = 0
     while height is not None:
@@ -123,7 +123,7 @@ def seats_of(roster: Roster) -> Iterator[Seats]:
         height = roster.until(height)
 
 
-def keys_in(history: KeyHistory) -> Iterator[Key]:
+def list_public_keys(history: KeyHistory) -> Iterator[Key]:
     """Yield the keys in the history that sign votes and certificates."""
     for office in sorted({office for office, _ in history.tenures}):
         for role in (KeyRole.CONSENSUS, KeyRole.EVENT):
@@ -151,23 +151,23 @@ def _is_retired(tenure: Tenure, later_tenures: Sequence[Tenure]) -> bool:
     return all(later.succeeds and not later.revoked for later in later_tenures)
 
 
-def keys_text(keys: ConsortiumKeys) -> bytes:
+def format_keys_file(keys: ConsortiumKeys) -> bytes:
     """Return the bytes of the keys file."""
     return msgspec.json.format(msgspec.json.encode(keys), indent=2) + b"\n"
 
 
 def read_keys(raw: bytes) -> ConsortiumKeys:
     """Parse a keys file. Raises msgspec.DecodeError."""
-    return msgspec.json.decode(text_in(raw), type=ConsortiumKeys)
+    return msgspec.json.decode(decode_text(raw), type=ConsortiumKeys)
 
 
-def fault_of(file: CertificateFile, keys: ConsortiumKeys) -> str:
+def check_certificate_file(file: CertificateFile, keys: ConsortiumKeys) -> str:
     """Return the reason code for which these keys do not confirm the certificate, or an empty string if they do."""
     if file.network != keys.network:
         return OTHER_NETWORK
     if reason := _check_with_any_key(file, keys):
         return reason
-    if reason := contradiction(file, of_a_run=keys.is_of_a_run):
+    if reason := find_contradiction(file, of_a_run=keys.is_of_a_run):
         return reason
 
     cert = file.certificate
@@ -180,7 +180,7 @@ def fault_of(file: CertificateFile, keys: ConsortiumKeys) -> str:
     if not current_keys.verify(cert.issuer, certificate_file.PURPOSE, file.statement, file.signature):
         return SIGNER_CHANGED
 
-    vouching_offices = vouched_by(file, keys)
+    vouching_offices = list_valid_vouchers(file, keys)
     tolerates_byzantine = MODELS[keys.model].trust == "may lie"
     required_weight = weak_certificate(sum(current_weights.values())) if tolerates_byzantine else 1
     if sum(current_weights[office] for office in vouching_offices) >= required_weight:
@@ -188,7 +188,7 @@ def fault_of(file: CertificateFile, keys: ConsortiumKeys) -> str:
     return certificate.NOT_PROVEN if len(vouching_offices) == len(cert.vouchers) else SIGNER_CHANGED
 
 
-def vouched_by(file: CertificateFile, keys: ConsortiumKeys) -> tuple[OfficeId, ...]:
+def list_valid_vouchers(file: CertificateFile, keys: ConsortiumKeys) -> tuple[OfficeId, ...]:
     """List the current validators that vouched with their current key, or with one retired after the block."""
     header = file.certificate.header
     accepted_keys = tuple(
@@ -212,7 +212,7 @@ def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
     model = MODELS[keys.model]
     height = cert.header.height
     any_key = _FilteredVerifier(keys.history(), lambda _: True)
-    reason = certificate.check(
+    reason = certificate.check_certificate(
         cert,
         _build_membership(keys.seats_at(height).weights),
         any_key,
@@ -253,15 +253,15 @@ class _FilteredVerifier(Struct, frozen=True):
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         return any(
-            signed_with(tenure.key, self.history.network, office, purpose, statement, signature)
-            for tenure in self.history.tenures.get((office, role_of(purpose)), ())
+            is_signed_with_key(tenure.key, self.history.network, office, purpose, statement, signature)
+            for tenure in self.history.tenures.get((office, get_key_role(purpose)), ())
             if self.counts(tenure)
         )
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "_FilteredVerifier":
         """Accept the keys valid at this height, and later ones unless revoked. See `key_history.HistoricalVerifier`."""

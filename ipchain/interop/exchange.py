@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from ipchain.errors import EncodingError
 from ipchain.interop.packets import NO_OFFICE, News, Packet, PacketKind, Send, SharingPacket
-from ipchain.interop.publishing import Pieces
+from ipchain.interop.publishing import PieceAssembler
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId, RightId
 from ipchain.rights import crossing, requests
@@ -23,14 +23,18 @@ from ipchain.rights.crossing import Cargo
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.record_items import FILING, Key, RecordItem, decode_items
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import RequestDecision, Sent
+from ipchain.rights.requests import OutgoingRequest, RequestDecision
 from ipchain.rights.ruling import Entered, Refused
 from ipchain.rights.view import EntryAt
 
 NOT_JUDGED: Final = {"too-late", "unreadable", "unknown-office", "office-suspended", "other-mechanism", "right-exists"}
 """The reasons for refusing a packet before any law is applied to it."""
 
-ABOUT_RIGHTS: Final[dict[PacketKind, Cargo]] = {"extension": "extension", "licence": "licence", "title": "title"}
+CARGO_BY_PACKET_KIND: Final[dict[PacketKind, Cargo]] = {
+    "extension": "extension",
+    "licence": "licence",
+    "title": "title",
+}
 
 
 _DOSSIER_FALLBACK_REFUSALS: Final = (Refused("other-mechanism"), Refused("entry-unknown"))
@@ -40,7 +44,7 @@ It still accepts the `send` of an extension, and of a licence that was entered u
 """
 
 
-class Copied(Struct, frozen=True):
+class CopyResult(Struct, frozen=True):
     """The record `items` received, and the `newer` ones that were stored; or the `reason` for storing none."""
 
     items: tuple[RecordItem, ...] = ()
@@ -55,11 +59,11 @@ class Exchange:
 
     def __init__(self, registers: Registers) -> None:
         self._registers = registers
-        self._pieces = Pieces()
+        self._pieces = PieceAssembler()
         self._source_links: dict[tuple[RightId, Key], str] = {}
         """The link over which each stored item arrived."""
 
-    def send(self, act: Send, cargo: Cargo, at: EntryAt) -> Sent | Refused:
+    def send(self, act: Send, cargo: Cargo, at: EntryAt) -> OutgoingRequest | Refused:
         """Decide whether an outgoing request may be sent."""
         registers = self._registers
         case = registers.case(at.office, at)
@@ -70,9 +74,9 @@ class Exchange:
                 return request
 
         result = crossing.send(cargo, act.right, act.to_office, act.entry, case)
-        return result if isinstance(result, Refused) else Sent(*result)
+        return result if isinstance(result, Refused) else OutgoingRequest(*result)
 
-    def copy(self, link: str, news: News, at: EntryAt) -> Copied | None:
+    def copy(self, link: str, news: News, at: EntryAt) -> CopyResult | None:
         """Store the items of a record update that are newer than ours. Return None while pieces of it are missing."""
         registers = self._registers
         right_id = news.right
@@ -82,11 +86,11 @@ class Exchange:
         try:
             items = decode_items(encoded_items)
         except EncodingError:
-            return Copied(reason="unreadable")
+            return CopyResult(reason="unreadable")
         if link not in registers.neighbours.shares:
-            return Copied(reason="other-mechanism")
-        if reason := registers.refusal_of_items(right_id, items):
-            return Copied(reason=reason)
+            return CopyResult(reason="other-mechanism")
+        if reason := registers.check_items(right_id, items):
+            return CopyResult(reason=reason)
 
         record = registers.records.get(right_id)
         right = registers.right(right_id)
@@ -101,20 +105,20 @@ class Exchange:
         newer_items = tuple(filter(is_newer, items))
         self._source_links.update(((right_id, item.key), link) for item in newer_items)
         if newer_items:
-            registers.copy_in(right_id, newer_items, replace(at, office=NO_OFFICE))
-        return Copied(items, newer_items)
+            registers.merge_foreign_items(right_id, newer_items, replace(at, office=NO_OFFICE))
+        return CopyResult(items, newer_items)
 
     def judge(self, packet: Packet, at: EntryAt) -> RequestDecision:
         """Decide on an incoming request that has not expired. This changes no state."""
         registers = self._registers
-        cargo = ABOUT_RIGHTS.get(packet.kind)
+        cargo = CARGO_BY_PACKET_KIND.get(packet.kind)
         dossier = packet.dossier
         uses_shared_record = packet.link in registers.neighbours.shares
         if uses_shared_record and registers.neighbours.later is not None and not isinstance(packet, SharingPacket):
             uses_shared_record = bool(packet.hashlock) and packet.right in registers.records
         if cargo is None or (dossier is None and not uses_shared_record):
             return RequestDecision(Refused("unreadable"))
-        if reason := registers.refusal_of_office(packet.to_office):
+        if reason := registers.check_office(packet.to_office):
             return RequestDecision(Refused(reason))
 
         case = registers.case(packet.to_office, at)
@@ -125,13 +129,15 @@ class Exchange:
             if right.id not in registers.records:
                 return RequestDecision(Refused("right-exists"))
             licence = packet.licence if isinstance(packet, SharingPacket) else None
-            return requests.take(cargo, right, dossier, licence, case, registers)
+            return requests.judge_request(cargo, right, dossier, licence, case, registers)
 
         assert dossier is not None, packet
-        ruling = crossing.take(cargo, dossier, case)
+        ruling = crossing.judge_dossier(cargo, dossier, case)
         if dossier.licence is None or ruling.reason in NOT_JUDGED:
             return RequestDecision(ruling)
-        return RequestDecision(ruling, crossing.licence_asked(packet.right, dossier.licence, case.office, case.today))
+        return RequestDecision(
+            ruling, crossing.build_licence_request(packet.right, dossier.licence, case.office, case.today)
+        )
 
     def answered(self, packet: Packet, right_id: RightId, reason: str, at: EntryAt) -> RequestDecision | None:
         """Decide what the sender records of the reply to its packet. Return None if there is nothing to record.
@@ -139,7 +145,7 @@ class Exchange:
         `reason` is the peer's reason for refusing, and empty if it accepted.
         """
         registers = self._registers
-        cargo = ABOUT_RIGHTS.get(packet.kind)
+        cargo = CARGO_BY_PACKET_KIND.get(packet.kind)
         if cargo is None:
             return None
 
@@ -164,7 +170,7 @@ class Exchange:
         right_id: RightId,
         office: OfficeId,
         decision: RequestDecision | None,
-        copied: Copied | None = None,
+        copied: CopyResult | None = None,
         reference: str = "",
     ) -> Receipt:
         """Record the result of an entry about a packet, and return its receipt.

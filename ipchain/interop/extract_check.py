@@ -26,7 +26,7 @@ _DIVISION_SUFFIX: Final = "(/[2-9]|/[1-9][0-9]+)"
 _PROTECTED_STATES: Final = frozenset({"registered", "in-force"})
 
 
-def contradiction(file: CertificateFile, *, of_a_run: bool) -> str:
+def find_contradiction(file: CertificateFile, *, of_a_run: bool) -> str:
     """Return the reason code for which the extract does not fit the entry, or an empty string if it fits.
 
     `of_a_run` is True for a certificate from a simulation.
@@ -37,11 +37,11 @@ def contradiction(file: CertificateFile, *, of_a_run: bool) -> str:
     if extract.height < header.height:
         return CONTRADICTED
 
-    action = action_in(transaction)
+    action = decode_right_action(transaction)
     if action is None:
         # Only a simulation has links to other ledgers, and not all of their entries name the right.
         return "" if of_a_run and transaction.kind in LINK_VERBS else OTHER_RIGHT
-    act = part_about(action, extract.right)
+    act = find_act_about_right(action, extract.right)
     if act is None:
         return OTHER_RIGHT
     if isinstance(act, actions.Register | Holding) and act.kind != extract.kind:
@@ -54,7 +54,7 @@ def contradiction(file: CertificateFile, *, of_a_run: bool) -> str:
     return "" if _is_consistent(extract, act, transaction.office) else CONTRADICTED
 
 
-def action_in(content: Transaction) -> Action | None:
+def decode_right_action(content: Transaction) -> Action | None:
     """Decode the entry's act on a right. Return None for any other entry, such as one from another ledger."""
     try:
         return decode_action(content.kind, content.payload)
@@ -62,7 +62,7 @@ def action_in(content: Transaction) -> Action | None:
         return None
 
 
-def part_about(action: Action, right: str) -> Action | Holding | None:
+def find_act_about_right(action: Action, right: str) -> Action | Holding | None:
     """Return the act if it concerns this right or may have created it by a division, otherwise None.
 
     For an import, return the holding of this right.

@@ -8,10 +8,10 @@ Not here: how often decisions pass the test (`ipchain.governance.fit`).
 """
 
 from ipchain.governance.council import Council, Enacted
-from ipchain.governance.fit import offices_needed
+from ipchain.governance.fit import count_offices_needed
 from ipchain.governance.motions import KIND_OF, ChangeRules, ChangeWeight, Content, RevokeEntry, Upgrade
-from ipchain.governance.settings import settings_in
-from ipchain.governance.voting_record import fault_in
+from ipchain.governance.settings import parse_settings_change
+from ipchain.governance.voting_record import check_motion_content
 from ipchain.interop.link import Link, is_about_a_link
 from ipchain.interop.packets import Decision
 from ipchain.names import Height
@@ -83,9 +83,9 @@ class Following:
 
         yes_count = len(set(decision.yes))
         cast_count = len({*decision.yes, *decision.no})
-        if yes_count < offices_needed(test, constitution.rule_for(kind), decision.members, cast_count):
+        if yes_count < count_offices_needed(test, constitution.rule_for(kind), decision.members, cast_count):
             return "votes-not-enough-here"
-        return "" if fault_in(constitution, content) in _ACCEPTABLE_FAULTS else "impossible-here"
+        return "" if check_motion_content(constitution, content) in _ACCEPTABLE_FAULTS else "impossible-here"
 
 
 def _get_subject(content: Content) -> tuple[str, ...]:
@@ -95,7 +95,7 @@ def _get_subject(content: Content) -> tuple[str, ...]:
             return "weight", content.office, content.chamber
         case ChangeRules():
             return "rule", content.decision
-        case Upgrade() if change := settings_in(content.version):
+        case Upgrade() if change := parse_settings_change(content.version):
             return "setting", *(act for act, _ in change.endorse)
         case Upgrade():
             return "version", content.version if is_about_a_link(content.version) else ""

@@ -14,7 +14,7 @@ from ipchain.interop.packets import Packet
 from ipchain.names import Digest, Micros
 
 
-class Locks:
+class HashLocks:
     """The locks of one link on one ledger, as sender and as receiver."""
 
     __slots__ = ("_link", "_locked", "_opened")
@@ -24,7 +24,7 @@ class Locks:
         self._locked: set[Digest] = set()
         self._opened: set[Digest] = set()
 
-    def refusal_to_lock(self, packet: Packet) -> str:
+    def check_lock(self, packet: Packet) -> str:
         """Return why the receiver cannot lock this packet, or an empty string if it can."""
         link = self._link
         if not (link.hash_lock and packet.kind == "title" and packet.hashlock):

@@ -10,11 +10,11 @@ from typing import Final
 from ipchain.encoding import digest_of
 from ipchain.interop import proofs
 from ipchain.interop.link import Link, LinkState
-from ipchain.interop.packets import Item, Reply, Signers, news_in
+from ipchain.interop.packets import Item, Reply, Signers, get_news
 from ipchain.interop.proofs import Proof
 from ipchain.names import Digest, Micros
 
-LATEST_SHOWN: Final = 64
+MAX_LATEST_ITEMS: Final = 64
 
 
 class Inbox:
@@ -66,7 +66,7 @@ class Inbox:
         """Verify a proof and mark its item as received. Return the reason for refusing it, or an empty string."""
         if reason := self.refusal(at):
             return reason
-        if reason := proofs.fault_of(proof, self._link, self.believed):
+        if reason := proofs.find_proof_fault(proof, self._link, self.believed):
             return reason
         if self.contradicts(proof):
             self._is_stopped = True
@@ -79,7 +79,7 @@ class Inbox:
             return "out-of-order"
 
         self.entered.add(proof.item.number)
-        self.latest = (*self.latest[1 - LATEST_SHOWN :], (proof.item.number, digest_of(proof.item)))
+        self.latest = (*self.latest[1 - MAX_LATEST_ITEMS :], (proof.item.number, digest_of(proof.item)))
         while self.missing in self.entered:
             self.entered.remove(self.missing)
             self.missing += 1
@@ -87,7 +87,7 @@ class Inbox:
 
     def is_early(self, item: Item) -> bool:
         """Return whether the item depends on an earlier one about the same right that has not arrived."""
-        news = news_in(item)
+        news = get_news(item)
         return news is not None and not self.was_entered(news.after)
 
     def was_entered(self, number: int) -> bool:

@@ -41,7 +41,7 @@ class Layer(Enum):
     LEGAL = "legal"
 
 
-class Family(Enum):
+class ReasonFamily(Enum):
     """The list that a reason code belongs to. The same code can mean different things in two lists."""
 
     RIGHTS = "rights"
@@ -64,8 +64,8 @@ NOT_ANSWERED: Final = "not-answered"
 SCHEMA_FAULTS: Final = ("unreadable", "proof-unreadable", "date-impossible", "too-long", "packet-too-long")
 """The technical reasons that concern the form of an entry."""
 
-_PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
-    Family.RIGHTS: {
+_CODES_BY_LAYER: Final[Mapping[ReasonFamily, Mapping[Layer, tuple[str, ...]]]] = {
+    ReasonFamily.RIGHTS: {
         Layer.TECHNICAL: (
             "unreadable", "date-impossible", "number-used", "key-unknown", "key-too-early", "key-replaced",
             "key-revoked", "proof-unreadable", "signature-wrong", "not-on-the-list", "other-link", "taken-before",
@@ -113,7 +113,7 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
         ),
     },
     # Joint decision-making is organisational, but understanding the content of a motion is semantic.
-    Family.GOVERNANCE: {
+    ReasonFamily.GOVERNANCE: {
         Layer.TECHNICAL: ("unreadable",),
         Layer.SEMANTIC: (
             "name-missing", "motion-exists", "code-impossible", "office-unknown", "version-missing", "entry-impossible",
@@ -124,8 +124,10 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             "still-open", "closed-before",
         ),
     },
-    Family.ADMISSION: {Layer.TECHNICAL: ("known", "unreadable", "not-signed", "too-long", "mempool-full", "no-key")},
-    Family.CERTIFICATE: {
+    ReasonFamily.ADMISSION: {
+        Layer.TECHNICAL: ("known", "unreadable", "not-signed", "too-long", "mempool-full", "no-key")
+    },
+    ReasonFamily.CERTIFICATE: {
         Layer.TECHNICAL: (
             certificate.ISSUER_NOT_SIGNED, certificate.ENTRY_NOT_SIGNED, certificate.NOT_IN_BLOCK,
             certificate.BATCH_NOT_IN_HEADER, certificate.OTHER_LEDGER, certificate.VOUCHER_WRONG,
@@ -134,7 +136,7 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             certificate.ISSUER_UNKNOWN, certificate.NOT_DECIDED, certificate.NOT_PROVEN, "no-certificate",
         ),
     },
-    Family.PROTOCOL: {
+    ReasonFamily.PROTOCOL: {
         Layer.TECHNICAL: tuple(
             sorted(
                 raft.SUSPICIOUS
@@ -147,18 +149,18 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             )
         ),
     },
-    Family.NETWORK: {Layer.TECHNICAL: ("lost", "partition", "stopped")},
-    Family.MEASURED: {
+    ReasonFamily.NETWORK: {Layer.TECHNICAL: ("lost", "partition", "stopped")},
+    ReasonFamily.MEASURED: {
         Layer.TECHNICAL: (NOT_DELIVERED, DELIVERED_LATE),
         Layer.SEMANTIC: (NO_PLACE, NO_CODE, READ_OTHERWISE),
         Layer.ORGANISATIONAL: (ANSWERED_LATE, NOT_ANSWERED),
     },
 }  # fmt: skip
 
-LAYER_OF: Final[Mapping[Family, Mapping[str, Layer]]] = MappingProxyType(
+LAYER_OF: Final[Mapping[ReasonFamily, Mapping[str, Layer]]] = MappingProxyType(
     {
         family: MappingProxyType({code: layer for layer, codes in codes_by_layer.items() for code in codes})
-        for family, codes_by_layer in _PLACES.items()
+        for family, codes_by_layer in _CODES_BY_LAYER.items()
     }
 )
 """The layer of every reason code, by family."""
@@ -180,7 +182,7 @@ HARMLESS: Final = frozenset(
 """Routine refusals of valid input that came twice, early or late."""
 
 
-def layer_of(code: str, *families: Family) -> Layer:
+def get_layer(code: str, *families: ReasonFamily) -> Layer:
     """Return the layer of a reason code, according to the first of these families that has it.
 
     Raise InvariantViolation if none has it: the lists are closed.
@@ -192,7 +194,7 @@ def layer_of(code: str, *families: Family) -> Layer:
     raise InvariantViolation("layers.code-known", reason=code, families=[family.value for family in families])
 
 
-class Handed(Struct, frozen=True):
+class ExchangeOutcome(Struct, frozen=True):
     """The outcome of one exchange. `stopped` is the layer that refused it, or None if it got through.
 
     `unjudged` are the layers whose result is unknown. They let it through, and leave it out of their rate.
@@ -202,7 +204,7 @@ class Handed(Struct, frozen=True):
     unjudged: frozenset[Layer] = frozenset()
 
 
-class Passed(Struct, frozen=True):
+class LayerCounts(Struct, frozen=True):
     """The counts of one layer: `passed` of `reached`. `unjudged` reached it too, with an unknown result."""
 
     layer: Layer
@@ -216,19 +218,19 @@ class Passed(Struct, frozen=True):
         return Fraction(self.passed, self.reached) if self.reached else None
 
 
-def pass_rates(outcomes: Sequence[Handed]) -> tuple[Passed, ...]:
+def count_passes_by_layer(outcomes: Sequence[ExchangeOutcome]) -> tuple[LayerCounts, ...]:
     """Count the exchanges at each layer, lowest first. A stopped exchange does not reach the layers above."""
     counts = []
     reached = list(outcomes)
     for layer in Layer:
         judged = [outcome for outcome in reached if layer not in outcome.unjudged]
         passed_count = sum(outcome.stopped is not layer for outcome in judged)
-        counts.append(Passed(layer, len(judged), passed_count, len(reached) - len(judged)))
+        counts.append(LayerCounts(layer, len(judged), passed_count, len(reached) - len(judged)))
         reached = [outcome for outcome in reached if outcome.stopped is not layer]
     return tuple(counts)
 
 
-class Score(Struct, frozen=True):
+class InteroperabilityScore(Struct, frozen=True):
     """The interoperability score. It is never a mean of the rates.
 
     `strict` is the product of the four rates, `weakest` the smallest rate, and `link` the layer that has it. All are
@@ -240,10 +242,12 @@ class Score(Struct, frozen=True):
     link: Layer | None
 
 
-def score(rates: Sequence[Passed]) -> Score:
+def compute_interoperability_score(rates: Sequence[LayerCounts]) -> InteroperabilityScore:
     """Compute the score from the rates of all layers."""
     known_rates = [(counts.rate, counts.layer) for counts in rates if counts.rate is not None]
     if len(known_rates) < len(Layer):
-        return Score(None, None, None)
+        return InteroperabilityScore(None, None, None)
     weakest_rate, weakest_layer = min(known_rates, key=lambda rate_and_layer: rate_and_layer[0])
-    return Score(prod((rate for rate, _ in known_rates), start=Fraction(1)), weakest_rate, weakest_layer)
+    return InteroperabilityScore(
+        prod((rate for rate, _ in known_rates), start=Fraction(1)), weakest_rate, weakest_layer
+    )

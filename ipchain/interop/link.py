@@ -8,11 +8,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.governance.constitution import DecisionKind
-from ipchain.governance.fit import Test
+from ipchain.governance.fit import FollowingTest
 from ipchain.identity.keys import Verifier
 from ipchain.interop.packets import Item, Signers
 from ipchain.names import Digest, Micros, OfficeId
-from ipchain.rights.neighbours import ALONE, Neighbours
+from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
 from ipchain.structs import replaceable
 
 LinkState = Literal["open", "asleep", "stopped"]
@@ -48,10 +48,10 @@ class Link(Struct, frozen=True):
     notaries: tuple[OfficeId, ...] = ()
     since_us: Micros = 0
     hash_lock: bool = False
-    follows: tuple[tuple[DecisionKind, Test], ...] = ()
+    follows: tuple[tuple[DecisionKind, FollowingTest], ...] = ()
     registry: str = ""
     registered: tuple[OfficeId, ...] = ()
-    neighbours: Neighbours = ALONE
+    neighbours: Neighbours = NO_NEIGHBOURS
     reviewers: tuple[OfficeId, ...] = ()
 
     def needed_of(self, signers: Signers) -> int:
@@ -85,24 +85,29 @@ class LinkView(Struct, frozen=True, array_like=True):
 _SIGNERS_PATTERN: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z0-9]{2,3}(?::(?:[0-9a-f]{64})?)?)+)")
 
 
-def naming(link: str, epoch: int, members: Iterable[OfficeId], keys: Iterable[tuple[OfficeId, bytes]] = ()) -> str:
+def format_signers_version(
+    link: str, epoch: int, members: Iterable[OfficeId], keys: Iterable[tuple[OfficeId, bytes]] = ()
+) -> str:
     """Format the version string of an `upgrade` that names the peer's signers: `link bridge epoch 2 EE EM MT`."""
     key_suffixes = {office: f":{key.hex()}" for office, key in keys}
     return f"link {link} epoch {epoch} " + " ".join(office + key_suffixes.get(office, "") for office in members)
 
 
-def releasing(link: str, number: int) -> str:
+def format_release_version(link: str, number: int) -> str:
     """Format the version string of an `upgrade` that allows abandoning the packet with this number."""
     return f"link {link} release {number}"
 
 
 def is_about_a_link(version: str) -> bool:
-    """Return whether the version string has the prefix of `naming`, `releasing` and `LinkChange`."""
+    """Return whether the version string describes a change of a link: its signers, a release, or a `LinkChange`."""
     return version.startswith("link ")
 
 
-def named_in(version: str) -> tuple[str, Signers] | None:
-    """Parse the link and its signers from a string made by `naming`. Return None for any other version string."""
+def parse_signers_version(version: str) -> tuple[str, Signers] | None:
+    """Parse the link and its signers from a string made by `format_signers_version`.
+
+    Return None for any other version string.
+    """
     match = _SIGNERS_PATTERN.fullmatch(version)
     if match is None:
         return None

@@ -8,7 +8,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.encoding import digest_of
-from ipchain.interop.hash_lock import Locks
+from ipchain.interop.hash_lock import HashLocks
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.link import Link, LinkView
 from ipchain.interop.outbox import Outbox
@@ -25,7 +25,7 @@ from ipchain.trace import (
     PacketSent,
 )
 
-ITEMS_SHOWN: Final = 64
+MAX_ITEMS_PER_VIEW: Final = 64
 
 Stamp = tuple[OfficeId, Height, str, Micros, str, str]
 """The leading fields of a trace event: `NO_OFFICE`, height, link, ledger time, entry digest and reference.
@@ -44,7 +44,7 @@ class LinkEnd(Struct, frozen=True):
     link: Link
     outbox: Outbox
     inbox: Inbox
-    locks: Locks
+    locks: HashLocks
     unsettled: dict[int, Packet] = {}
     in_review: dict[int, Packet] = {}
 
@@ -55,7 +55,7 @@ class LinkEnd(Struct, frozen=True):
         start = max(0, start)
         return LinkView(
             size=len(items),
-            items=tuple(items[start : start + ITEMS_SHOWN]),
+            items=tuple(items[start : start + MAX_ITEMS_PER_VIEW]),
             believed=inbox.believed,
             needed=inbox.needed,
             state=inbox.state(at),
@@ -76,7 +76,9 @@ class LinkEnd(Struct, frozen=True):
         else:
             self.unsettled[packet.number] = packet
         self.put(registers, stamp, packet)
-        return PacketSent(*stamp, *about_packet(packet), packet.from_office, packet.to_office, packet.expires_at)
+        return PacketSent(
+            *stamp, *get_packet_event_fields(packet), packet.from_office, packet.to_office, packet.expires_at
+        )
 
     def put(self, registers: Registers, stamp: Stamp, item: Item) -> None:
         """Append an item to the outbox, and mix the outbox's new root into the state root of the registers."""
@@ -85,11 +87,11 @@ class LinkEnd(Struct, frozen=True):
         registers.mix_into_root(digest_of((self.link.id, root)))
 
 
-def unsigned(stamp: Stamp) -> Stamp:
+def strip_entry_from_stamp(stamp: Stamp) -> Stamp:
     """Return the stamp without its entry and reference, for items that the border sends of its own accord."""
     return *stamp[:4], "", ""
 
 
-def about_packet(packet: Packet) -> tuple[int, str, str, str]:
+def get_packet_event_fields(packet: Packet) -> tuple[int, str, str, str]:
     """Return the fields by which a trace event identifies a packet."""
     return packet.number, packet.digest.hex(), packet.kind, packet.subject

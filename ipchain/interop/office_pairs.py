@@ -12,31 +12,41 @@ from itertools import permutations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.interop.record import Record, specimen
-from ipchain.interop.record_form import CommonModel, form_of
-from ipchain.interop.round_trip import Side, Trip, side_of, there_and_back, together
-from ipchain.interop.status import Basis, Codes, Coverage, Kappa, StatusTable, codes_of, coverage, kappa, resting_states
+from ipchain.interop.record import Record, build_specimen
+from ipchain.interop.record_form import CommonModel, build_office_form
+from ipchain.interop.round_trip import ExchangeSide, RoundTrip, build_exchange_side, measure_round_trip, sum_round_trips
+from ipchain.interop.status import (
+    Basis,
+    Coverage,
+    Kappa,
+    StatusCodes,
+    StatusTable,
+    build_status_codes,
+    compute_mapping_coverage,
+    compute_status_kappa,
+    list_resting_states,
+)
 from ipchain.names import OfficeId
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.lifecycle import LifeCycle, State
 
 
-class Agreed(Struct, frozen=True):
+class CodeAgreement(Struct, frozen=True):
     """How well two offices' status codes agree, on one `Basis`."""
 
     coverage: Coverage
     kappa: Kappa
 
 
-class Pair(Struct, frozen=True):
+class OfficePair(Struct, frozen=True):
     """The metrics from `sender` to `receiver`: agreement of status codes on each `Basis`, and round-trip loss."""
 
     sender: OfficeId
     receiver: OfficeId
-    sources: Agreed
-    model: Agreed
-    trip: Trip
+    sources: CodeAgreement
+    model: CodeAgreement
+    trip: RoundTrip
 
 
 class Partner(Struct, frozen=True):
@@ -44,55 +54,61 @@ class Partner(Struct, frozen=True):
 
     office: OfficeId
     cycle: LifeCycle | None
-    sources: Codes
-    side: Side
+    sources: StatusCodes
+    side: ExchangeSide
 
     def states(self) -> tuple[State, ...]:
         """Return the states that a right can rest in at this office, in the order of its life-cycle table."""
-        return resting_states(self.cycle) if self.cycle is not None else ()
+        return list_resting_states(self.cycle) if self.cycle is not None else ()
 
 
-def partner(profile: LegalProfile, kind: Kind, model: CommonModel, table: StatusTable) -> Partner:
+def build_partner(profile: LegalProfile, kind: Kind, model: CommonModel, table: StatusTable) -> Partner:
     """Build the office's `Partner` for rights of this kind."""
-    form = form_of(profile, kind, model)
-    cycle = office_law(profile).kinds[kind].cycle if form.kept else None
-    model_codes = codes_of(table, profile.office, kind, cycle, Basis.MODEL)
-    source_codes = codes_of(table, profile.office, kind, cycle, Basis.SOURCES)
-    return Partner(profile.office, cycle, source_codes, side_of(form, model_codes, table))
+    form = build_office_form(profile, kind, model)
+    cycle = build_office_law(profile).kinds[kind].cycle if form.kept else None
+    model_codes = build_status_codes(table, profile.office, kind, cycle, Basis.MODEL)
+    source_codes = build_status_codes(table, profile.office, kind, cycle, Basis.SOURCES)
+    return Partner(profile.office, cycle, source_codes, build_exchange_side(form, model_codes, table))
 
 
-def pair(sender: Partner, receiver: Partner, model: CommonModel) -> Pair:
+def measure_pair(sender: Partner, receiver: Partner, model: CommonModel) -> OfficePair:
     """Compute the metrics of one ordered pair."""
-    trips = (there_and_back(record, sender.side, model, receiver.side) for record in specimens(sender))
-    return Pair(
+    trips = (measure_round_trip(record, sender.side, model, receiver.side) for record in build_specimens(sender))
+    return OfficePair(
         sender.office,
         receiver.office,
-        Agreed(coverage(sender.sources, receiver.sources), kappa(sender.sources, receiver.sources)),
-        Agreed(coverage(sender.side.codes, receiver.side.codes), kappa(sender.side.codes, receiver.side.codes)),
-        together(trips),
+        CodeAgreement(
+            compute_mapping_coverage(sender.sources, receiver.sources),
+            compute_status_kappa(sender.sources, receiver.sources),
+        ),
+        CodeAgreement(
+            compute_mapping_coverage(sender.side.codes, receiver.side.codes),
+            compute_status_kappa(sender.side.codes, receiver.side.codes),
+        ),
+        sum_round_trips(trips),
     )
 
 
-def all_pairs(
+def measure_all_pairs(
     profiles: Sequence[LegalProfile], model: CommonModel, table: StatusTable, kind: Kind = Kind.TRADE_MARK
-) -> tuple[Pair, ...]:
+) -> tuple[OfficePair, ...]:
     """Measure all n (n - 1) ordered pairs of different offices, by sender and then receiver in the order given."""
-    partners = [partner(profile, kind, model, table) for profile in profiles]
+    partners = [build_partner(profile, kind, model, table) for profile in profiles]
 
     # Invented offices share one law, so most pairs of a large consortium have equal metrics. Compute those once.
-    laws = list(map(nameless, partners))
+    laws = list(map(anonymise_partner, partners))
     law_ids = [laws.index(law) for law in laws]
-    cache: dict[tuple[int, int], Pair] = {}
+    cache: dict[tuple[int, int], OfficePair] = {}
     pairs = []
     for (sender_law, sender), (receiver_law, receiver) in permutations(zip(law_ids, partners, strict=True), 2):
         cache_key = (sender_law, receiver_law)
         if cache_key not in cache:
-            cache[cache_key] = pair(sender, receiver, model)
+            cache[cache_key] = measure_pair(sender, receiver, model)
         pairs.append(replace(cache[cache_key], sender=sender.office, receiver=receiver.office))
     return tuple(pairs)
 
 
-def nameless(original: Partner) -> Partner:
+def anonymise_partner(original: Partner) -> Partner:
     """Return the partner without its office code, so that two partners with the same law are equal."""
     no_office = OfficeId("")
     form = replace(original.side.form, office=no_office)
@@ -101,6 +117,6 @@ def nameless(original: Partner) -> Partner:
     return Partner(no_office, original.cycle, replace(original.sources, office=no_office), side)
 
 
-def specimens(sender: Partner) -> list[Record]:
+def build_specimens(sender: Partner) -> list[Record]:
     """Build one record of the office for each state of its life cycle."""
-    return [specimen(sender.side.form, state) for state in sender.states()]
+    return [build_specimen(sender.side.form, state) for state in sender.states()]

@@ -10,7 +10,7 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.encoding import decode_under, digest_of, encode
+from ipchain.encoding import decode_by_verb, digest_of, encode
 from ipchain.governance.motions import Content
 from ipchain.identity.holders import Enrol, HolderAct, HolderRecord, Merge, Split
 from ipchain.names import Digest, Micros, OfficeId, RightId
@@ -26,7 +26,7 @@ A `heartbeat` carries nothing; it and its reply keep a link awake. `again` asks 
 items. `edition` announces that the sender has adopted the edition 2027-01.
 """
 
-OF_THE_BORDER: Final = frozenset({"items", "again", "edition"})
+AUTOMATIC_PACKET_KINDS: Final = frozenset({"items", "again", "edition"})
 """The kinds of packet that a border sends of its own accord."""
 
 NEVER_EXPIRES: Final[Micros] = 2**62
@@ -185,12 +185,12 @@ Item = Packet | SharingPacket | Reply | SharingReply | Handover
 """An item in the outbox of a link. Its `number` is its index there, from 0."""
 
 
-def reference_of(packet: Packet) -> str:
+def get_request_reference(packet: Packet) -> str:
     """Return the reference of a packet's request at its sender; empty before the edition 2027-01."""
     return packet.reference if isinstance(packet, SharingPacket) else ""
 
 
-def news_in(item: Item) -> News | None:
+def get_news(item: Item) -> News | None:
     """Return the record update that an outbox item carries, if any."""
     return item.news if isinstance(item, SharingPacket | SharingReply) else None
 
@@ -273,4 +273,4 @@ def encode_border_act(act: BorderAct) -> tuple[str, bytes]:
 
 def decode_border_act(verb: str, payload: bytes) -> BorderAct:
     """Decode the payload of a transaction with this verb. Raises EncodingError."""
-    return decode_under(verb, payload, VERBS)
+    return decode_by_verb(verb, payload, VERBS)

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError
-from ipchain.identity.keys import signed_with
+from ipchain.identity.keys import is_signed_with_key
 from ipchain.interop.link import Link
 from ipchain.interop.packets import Item, Notice, Packet, Reply, Settle, Signers, Take
 from ipchain.ledger.merkle import is_member
@@ -50,14 +50,14 @@ class Proof(Struct, frozen=True, array_like=True, tag=277):
         return tuple(office for office, _ in self.signatures)
 
 
-def request_for(proof: Proof) -> Take | Settle:
+def build_submission(proof: Proof) -> Take | Settle:
     """Build the entry that submits a proof to the receiving ledger."""
     if isinstance(proof.item, Reply):
         return Settle(proof.head.link, encode(proof))
     return Take(proof.head.link, encode(proof))
 
 
-def notice_in(payload: bytes) -> Notice | None:
+def extract_notice(payload: bytes) -> Notice | None:
     """Return the notice that a `take` with this payload submits, if any. The proof is not verified."""
     try:
         item = decode(decode(payload, Take).proof, Proof).item
@@ -66,7 +66,7 @@ def notice_in(payload: bytes) -> Notice | None:
     return item.notice if isinstance(item, Packet) else None
 
 
-def fault_of(proof: Proof, link: Link, trusted: Signers) -> str:
+def find_proof_fault(proof: Proof, link: Link, trusted: Signers) -> str:
     """Return why the receiving end of a link rejects a proof, or an empty string if it is valid."""
     return (
         fault_of_link(proof.head, link)
@@ -106,7 +106,7 @@ def fault_of_signatures(proof: Proof, link: Link, trusted: Signers) -> str:
     rotated_keys = dict(trusted.keys)
     for office, signature in proof.signatures:
         if office in rotated_keys:
-            is_valid = signed_with(rotated_keys[office], link.network, office, PURPOSE, statement, signature)
+            is_valid = is_signed_with_key(rotated_keys[office], link.network, office, PURPOSE, statement, signature)
         else:
             is_valid = link.verifier.verify(office, PURPOSE, statement, signature)
         if not is_valid:
@@ -120,7 +120,7 @@ def fault_of_path(proof: Proof) -> str:
     return "" if is_included else "not-on-the-list"
 
 
-class Collector:
+class SignatureCollector:
     """Collects the signatures of individual members on one item. `link` and `trusted` are the receiver's."""
 
     __slots__ = ("_link", "_signatures", "_trusted")

@@ -14,7 +14,7 @@ from ipchain.interop.packets import News
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.record_items import INTERNATIONAL, TITLE, Key, RecordItem, encode_items, is_shared
 from ipchain.rights.register import Registers
-from ipchain.rights.shared_record import Kept
+from ipchain.rights.shared_record import WrittenItems
 
 PIECE_BYTES: Final = 8 * 1024
 """Half the size limit of a packet. The other half is for the request."""
@@ -39,7 +39,7 @@ class Publisher:
         published.setdefault(right_id, {})
         queue = [right_id]
         for current_id in queue:  # breadth-first: the queue grows during the loop
-            for relative in self._registers.relatives(current_id):
+            for relative in self._registers.list_relatives(current_id):
                 if relative not in published and relative in self._registers.records:
                     published[relative] = {}
                     queue.append(relative)
@@ -62,7 +62,7 @@ class Publisher:
             if is_published or link == renewal_link or link in deposit_links:
                 yield link
 
-    def designated_abroad(self, kept_items: Kept) -> Iterator[tuple[str, OfficeId]]:
+    def list_foreign_designations(self, kept_items: WrittenItems) -> Iterator[tuple[str, OfficeId]]:
         """Yield the link and office of each designation in these items that an office on another ledger must answer."""
         right = self._registers.right(kept_items.right)
         link_to = self._registers.neighbours.link_to
@@ -125,7 +125,7 @@ class Publisher:
         return updates
 
 
-class Pieces:
+class PieceAssembler:
     """Reassembles record updates that were split into pieces. The pieces arrive in order."""
 
     __slots__ = ("_incomplete",)

@@ -11,7 +11,7 @@ from datetime import date
 
 from msgspec import Struct
 
-from ipchain.interop.record_form import LICENCE, STATUS, Held, OfficeForm
+from ipchain.interop.record_form import LICENCE, STATUS, FieldSupport, OfficeForm
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence
@@ -23,7 +23,7 @@ NO = "no"
 EXCLUSIVE = "licence_exclusive"
 
 
-class Key(Struct, frozen=True, order=True):
+class FieldKey(Struct, frozen=True, order=True):
     """A field of a record; `licence` is the number of the licence it belongs to, 0 for the right itself."""
 
     field: str
@@ -35,10 +35,10 @@ class Record(Struct, frozen=True):
 
     office: OfficeId
     kind: Kind
-    values: Mapping[Key, str]
+    values: Mapping[FieldKey, str]
 
 
-def record_of(right: Right, office: OfficeId, on: date) -> Record | None:
+def build_record(right: Right, office: OfficeId, on: date) -> Record | None:
     """Build the office's record of the right on a legal date. Return None if the right is not in that register."""
     part = right.part(office, on)
     if part is None:
@@ -61,43 +61,45 @@ def record_of(right: Right, office: OfficeId, on: date) -> Record | None:
         "owner_shares": owner_shares,
         "priority": right.priority_of,
         STATUS: part.state.value,
-        "opposition_until": _day(part.stated(part.opposable_until)),
-        "expires_on": _day(part.stated(part.expires_on)),
-        "grace_until": _day(part.stated(part.grace_until)),
+        "opposition_until": _format_day(part.stated(part.opposable_until)),
+        "expires_on": _format_day(part.stated(part.expires_on)),
+        "grace_until": _format_day(part.stated(part.grace_until)),
         "divided_from": right.divided_from,
         "restriction": part.frozen_by,
     }
 
-    fields = {Key(name): value for name, value in values.items() if value}
+    fields = {FieldKey(name): value for name, value in values.items() if value}
     for licence in right.licences:
         if licence.office == office:
-            fields.update((Key(name, licence.number), value) for name, value in _licence(licence) if value)
+            fields.update(
+                (FieldKey(name, licence.number), value) for name, value in _list_licence_fields(licence) if value
+            )
     return Record(office, right.kind, fields)
 
 
-def specimen(form: OfficeForm, state: State) -> Record:
+def build_specimen(form: OfficeForm, state: State) -> Record:
     """Build a record in this state, with every field that the form holds or may hold, and one recordable licence."""
-    values: dict[Key, str] = {}
+    values: dict[FieldKey, str] = {}
     for name, place in form.places.items():
-        if place.held is Held.NO:
+        if place.held is FieldSupport.NO:
             continue
-        key = Key(name, 1 if name.startswith(LICENCE) else 0)
+        key = FieldKey(name, 1 if name.startswith(LICENCE) else 0)
         values[key] = f"{name} of a specimen"
-    values[Key(STATUS)] = state.value
-    if Key(EXCLUSIVE, 1) in values:
-        values[Key(EXCLUSIVE, 1)] = NO if form.refuses_exclusive else YES
+    values[FieldKey(STATUS)] = state.value
+    if FieldKey(EXCLUSIVE, 1) in values:
+        values[FieldKey(EXCLUSIVE, 1)] = NO if form.refuses_exclusive else YES
     return Record(form.office, form.kind, values)
 
 
-def _licence(licence: Licence) -> Iterator[tuple[str, str]]:
+def _list_licence_fields(licence: Licence) -> Iterator[tuple[str, str]]:
     yield "licence_licensor", licence.licensor
     yield "licence_licensee", licence.licensee
     yield "licence_begins", licence.begins.isoformat()
-    yield "licence_until", _day(licence.until)
+    yield "licence_until", _format_day(licence.until)
     yield EXCLUSIVE, YES if licence.exclusive else NO
     yield "licence_territory", " ".join(licence.territory)
     yield "licence_sublicence", YES if licence.may_sublicense else NO
 
 
-def _day(day: date | None) -> str:
+def _format_day(day: date | None) -> str:
     return "" if day is None else day.isoformat()

@@ -19,7 +19,7 @@ from msgspec import Struct
 
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode
-from ipchain.rights.periods import PRIORITY
+from ipchain.rights.periods import PRIORITY_PERIODS
 from ipchain.structs import replaceable
 
 STATUS: Final = "status"
@@ -49,7 +49,7 @@ CommonModel = Mapping[str, CommonField]
 """The fields by name, in their order."""
 
 
-class Held(Enum):
+class FieldSupport(Enum):
     """Whether a form has a place for a field."""
 
     YES = "yes"
@@ -57,13 +57,13 @@ class Held(Enum):
     UNKNOWN = "unknown"
 
 
-class Place(Struct, frozen=True):
+class FieldPlace(Struct, frozen=True):
     """Whether a form holds one field, and the legal fact behind that answer.
 
     `fact` is None if the answer follows from the kind of right alone, or is unknown.
     """
 
-    held: Held
+    held: FieldSupport
     fact: Fact[object] | None = None
 
 
@@ -76,7 +76,7 @@ class OfficeForm(Struct, frozen=True):
 
     office: OfficeId
     kind: Kind
-    places: Mapping[str, Place]
+    places: Mapping[str, FieldPlace]
     refuses_exclusive: bool | None = None
 
     @property
@@ -85,23 +85,23 @@ class OfficeForm(Struct, frozen=True):
         return bool(self.places)
 
 
-Rule = Callable[[LegalProfile, Kind], Place | None]
+FieldRule = Callable[[LegalProfile, Kind], FieldPlace | None]
 """Maps an office's law and a kind of right to the place of a field, or to None if such rights lack the field."""
 
 
-def form_of(profile: LegalProfile, kind: Kind, model: CommonModel) -> OfficeForm:
+def build_office_form(profile: LegalProfile, kind: Kind, model: CommonModel) -> OfficeForm:
     """Build the office's form for rights of this kind."""
     if profile.is_known and (kind not in profile.protection or kind not in profile.opposition):
         return OfficeForm(profile.office, kind, {})
 
-    places: dict[str, Place] = {}
+    places: dict[str, FieldPlace] = {}
     for name, rule in RULES.items():
         can_apply_rule = profile.is_known or name not in _LAW_DEPENDENT_FIELDS
-        place = rule(profile, kind) if can_apply_rule else Place(Held.UNKNOWN)
+        place = rule(profile, kind) if can_apply_rule else FieldPlace(FieldSupport.UNKNOWN)
         if place is None:
             continue
         sourced_fact = model[name].held_by.get(profile.office) if name in model else None
-        if place.held is Held.UNKNOWN and sourced_fact is not None:
+        if place.held is FieldSupport.UNKNOWN and sourced_fact is not None:
             place = _place_from_fact(sourced_fact)
         places[name] = place
 
@@ -110,80 +110,90 @@ def form_of(profile: LegalProfile, kind: Kind, model: CommonModel) -> OfficeForm
     return OfficeForm(profile.office, kind, places, refuses_exclusive)
 
 
-def _place_from_fact(fact: Fact[bool] | None) -> Place:
+def _place_from_fact(fact: Fact[bool] | None) -> FieldPlace:
     if fact is None:
-        return Place(Held.UNKNOWN)
-    return Place(Held.YES if fact.value else Held.NO, fact)
+        return FieldPlace(FieldSupport.UNKNOWN)
+    return FieldPlace(FieldSupport.YES if fact.value else FieldSupport.NO, fact)
 
 
-def _always_held(_profile: LegalProfile, _kind: Kind) -> Place:
-    return Place(Held.YES)
+def _always_held(_profile: LegalProfile, _kind: Kind) -> FieldPlace:
+    return FieldPlace(FieldSupport.YES)
 
 
-def _always_unknown(_profile: LegalProfile, _kind: Kind) -> Place:
-    return Place(Held.UNKNOWN)
+def _always_unknown(_profile: LegalProfile, _kind: Kind) -> FieldPlace:
+    return FieldPlace(FieldSupport.UNKNOWN)
 
 
-def _held_for_kinds(*kinds: Kind) -> Rule:
-    return lambda _profile, kind: Place(Held.YES) if kind in kinds else None
+def _held_for_kinds(*kinds: Kind) -> FieldRule:
+    return lambda _profile, kind: FieldPlace(FieldSupport.YES) if kind in kinds else None
 
 
-def _check_opposition(profile: LegalProfile, kind: Kind) -> Place:
+def _check_opposition(profile: LegalProfile, kind: Kind) -> FieldPlace:
     opposition = profile.opposition[kind]
     if opposition.mode.value is OppositionMode.NONE:
-        return Place(Held.NO, opposition.mode)
-    return Place(Held.YES, opposition.window) if opposition.window is not None else Place(Held.UNKNOWN)
+        return FieldPlace(FieldSupport.NO, opposition.mode)
+    return (
+        FieldPlace(FieldSupport.YES, opposition.window)
+        if opposition.window is not None
+        else FieldPlace(FieldSupport.UNKNOWN)
+    )
 
 
-def _check_term(profile: LegalProfile, kind: Kind) -> Place:
-    return Place(Held.YES, profile.protection[kind].term)
+def _check_term(profile: LegalProfile, kind: Kind) -> FieldPlace:
+    return FieldPlace(FieldSupport.YES, profile.protection[kind].term)
 
 
-def _check_grace_period(profile: LegalProfile, kind: Kind) -> Place:
+def _check_grace_period(profile: LegalProfile, kind: Kind) -> FieldPlace:
     protection = profile.protection[kind]
     if not protection.renewable.value:
-        return Place(Held.NO, protection.renewable)
-    return Place(Held.YES, protection.grace) if protection.grace is not None else Place(Held.UNKNOWN)
+        return FieldPlace(FieldSupport.NO, protection.renewable)
+    return (
+        FieldPlace(FieldSupport.YES, protection.grace)
+        if protection.grace is not None
+        else FieldPlace(FieldSupport.UNKNOWN)
+    )
 
 
-def _check_division(profile: LegalProfile, kind: Kind) -> Place:
+def _check_division(profile: LegalProfile, kind: Kind) -> FieldPlace:
     return _place_from_fact(profile.fact("transfer.partial_goods", kind))
 
 
-def _check_licence(profile: LegalProfile, kind: Kind) -> Place:
+def _check_licence(profile: LegalProfile, kind: Kind) -> FieldPlace:
     return _place_from_fact(profile.fact("licence.recordable", kind))
 
 
-def _if_licences_recordable(rule: Rule) -> Rule:
+def _if_licences_recordable(rule: FieldRule) -> FieldRule:
     """Apply the rule only if the register records licences. Otherwise it has no place for any of their details."""
 
-    def find_place(profile: LegalProfile, kind: Kind) -> Place | None:
+    def find_place(profile: LegalProfile, kind: Kind) -> FieldPlace | None:
         licence_place = _check_licence(profile, kind)
-        return rule(profile, kind) if licence_place.held is Held.YES else licence_place
+        return rule(profile, kind) if licence_place.held is FieldSupport.YES else licence_place
 
     return find_place
 
 
-def _check_exclusivity(profile: LegalProfile, kind: Kind) -> Place:
+def _check_exclusivity(profile: LegalProfile, kind: Kind) -> FieldPlace:
     """Treat the field as held if the law distinguishes exclusive licences, since the register must then mark them."""
     for unrecordable in profile.licence.unrecordable:
         if unrecordable.value.kind is kind:
-            return Place(Held.YES, unrecordable)
+            return FieldPlace(FieldSupport.YES, unrecordable)
     exclusivity_blocks = profile.fact("licence.exclusivity_blocks", kind)
     return (
-        Place(Held.YES, exclusivity_blocks) if exclusivity_blocks and exclusivity_blocks.value else Place(Held.UNKNOWN)
+        FieldPlace(FieldSupport.YES, exclusivity_blocks)
+        if exclusivity_blocks and exclusivity_blocks.value
+        else FieldPlace(FieldSupport.UNKNOWN)
     )
 
 
-def _check_licence_territory(profile: LegalProfile, kind: Kind) -> Place:
+def _check_licence_territory(profile: LegalProfile, kind: Kind) -> FieldPlace:
     return _place_from_fact(profile.fact("licence.partial_territory", kind))
 
 
-def _check_sublicence(profile: LegalProfile, kind: Kind) -> Place:
+def _check_sublicence(profile: LegalProfile, kind: Kind) -> FieldPlace:
     return _place_from_fact(profile.fact("licence.sublicence", kind))
 
 
-RULES: Final[Mapping[str, Rule]] = MappingProxyType(
+RULES: Final[Mapping[str, FieldRule]] = MappingProxyType(
     {
         "right": _always_held,
         "kind": _always_held,
@@ -195,7 +205,7 @@ RULES: Final[Mapping[str, Rule]] = MappingProxyType(
         "ipc": _held_for_kinds(Kind.PATENT, Kind.UTILITY_MODEL),
         "owner": _always_held,
         "owner_shares": _always_unknown,
-        "priority": _held_for_kinds(*(kind for _, kind in PRIORITY)),
+        "priority": _held_for_kinds(*(kind for _, kind in PRIORITY_PERIODS)),
         "status": _always_held,
         "opposition_until": _check_opposition,
         "expires_on": _check_term,

@@ -7,7 +7,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.interop.record import EXCLUSIVE, Key, Record, record_of
+from ipchain.interop.record import EXCLUSIVE, FieldKey, Record, build_record
 from ipchain.interop.record_form import STATUS
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
@@ -29,11 +29,11 @@ class Shape(Struct, frozen=True):
 
     def record(self) -> Record:
         """Build a record of this shape."""
-        values = {Key(name, licence): value or f"a {name}" for name, licence, value in self.fields}
+        values = {FieldKey(name, licence): value or f"a {name}" for name, licence, value in self.fields}
         return Record(self.office, self.kind, values)
 
 
-def shape_of(record: Record) -> Shape:
+def get_record_shape(record: Record) -> Shape:
     """Return the shape of a record."""
     fields = []
     for key, value in record.values.items():
@@ -42,13 +42,15 @@ def shape_of(record: Record) -> Shape:
     return Shape(record.office, record.kind, tuple(sorted(fields)))
 
 
-def shapes(registers: Registers, offices: Sequence[OfficeId], on: date) -> Mapping[Shape, int]:
+def count_record_shapes(registers: Registers, offices: Sequence[OfficeId], on: date) -> Mapping[Shape, int]:
     """Count the records of each shape that these offices have on a legal date."""
     counts: Counter[Shape] = Counter()
     selected_offices = set(offices)
     for right_id in registers.rights():
         right = registers.right(right_id)
         assert right is not None, right_id
-        records = (record_of(right, part.office, on) for part in right.parts_on(on) if part.office in selected_offices)
-        counts.update(shape_of(record) for record in records if record is not None)
+        records = (
+            build_record(right, part.office, on) for part in right.parts_on(on) if part.office in selected_offices
+        )
+        counts.update(get_record_shape(record) for record in records if record is not None)
     return counts

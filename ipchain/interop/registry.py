@@ -19,7 +19,7 @@ from ipchain.interop.packets import HolderNotice, KeyNotice
 from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
 from ipchain.names import Height, OfficeId
 
-RECORDS_IN_A_PACKET: Final = 8
+MAX_RECORDS_PER_PACKET: Final = 8
 """This many records of the maximum length fit into one packet."""
 
 
@@ -77,7 +77,7 @@ class Identities:
                 yield holder_record
 
 
-def notices_of(records: Sequence[HolderRecord]) -> Iterator[HolderNotice]:
+def split_into_notices(records: Sequence[HolderRecord]) -> Iterator[HolderNotice]:
     """Split changed records into as few notices as the packet size allows."""
-    for start in range(0, len(records), RECORDS_IN_A_PACKET):
-        yield HolderNotice(tuple(records[start : start + RECORDS_IN_A_PACKET]))
+    for start in range(0, len(records), MAX_RECORDS_PER_PACKET):
+        yield HolderNotice(tuple(records[start : start + MAX_RECORDS_PER_PACKET]))

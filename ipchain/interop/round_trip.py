@@ -18,45 +18,45 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.interop.record import EXCLUSIVE, NO, YES, Key, Record
-from ipchain.interop.record_form import STATUS, CommonModel, Held, OfficeForm
-from ipchain.interop.status import Codes, StatusTable, Word
+from ipchain.interop.record import EXCLUSIVE, NO, YES, FieldKey, Record
+from ipchain.interop.record_form import STATUS, CommonModel, FieldSupport, OfficeForm
+from ipchain.interop.status import StatusCodes, StatusTable, StatusWord
 
 
-class Unsaid(Enum):
+class UnknownValue(Enum):
     """An unknown value."""
 
     UNSAID = "unsaid"
 
 
-UNSAID: Final = Unsaid.UNSAID
+UNKNOWN_VALUE: Final = UnknownValue.UNSAID
 
-Values = Mapping[Key, str | Unsaid]
+Values = Mapping[FieldKey, str | UnknownValue]
 """A record during conversion; some values may be unknown."""
 
 
-class Side(Struct, frozen=True):
+class ExchangeSide(Struct, frozen=True):
     """One side of an exchange: an office's form and its status codes for one kind of right."""
 
     form: OfficeForm
-    codes: Codes
-    word_codes: Mapping[Word, str]
+    codes: StatusCodes
+    word_codes: Mapping[StatusWord, str]
     """The code that this office uses for each common status word, where it has one."""
 
 
-def side_of(form: OfficeForm, codes: Codes, table: StatusTable) -> Side:
+def build_exchange_side(form: OfficeForm, codes: StatusCodes, table: StatusTable) -> ExchangeSide:
     """Build the office's side, choosing one code for each common status word."""
-    code_by_word: dict[Word, str] = {}
+    code_by_word: dict[StatusWord, str] = {}
     # Codes that have their default word take precedence, so they get the first pass.
     for wants_default in (True, False):
         for code in codes.codes:
             word = codes.word(code)
             if word is not None and _is_default_word(code, word, table) is wants_default:
                 code_by_word.setdefault(word, code)
-    return Side(form, codes, code_by_word)
+    return ExchangeSide(form, codes, code_by_word)
 
 
-class Trip(Struct, frozen=True):
+class RoundTrip(Struct, frozen=True):
     """The result of a round trip: how many fields came back `equal`, were `lost`, or became unknown (`unsaid`).
 
     `gone` names the lost fields, each once and in order.
@@ -77,9 +77,9 @@ class Trip(Struct, frozen=True):
         """1 - equal / fields, from 0 to 1; None if no field was sent."""
         return 1 - Fraction(self.equal, self.fields) if self.fields else None
 
-    def times(self, count: int) -> "Trip":
+    def times(self, count: int) -> "RoundTrip":
         """Return the sum of `count` round trips like this one."""
-        return Trip(self.equal * count, self.lost * count, self.unsaid * count, self.gone)
+        return RoundTrip(self.equal * count, self.lost * count, self.unsaid * count, self.gone)
 
     @property
     def least(self) -> Fraction | None:
@@ -87,21 +87,23 @@ class Trip(Struct, frozen=True):
         return Fraction(self.lost, self.fields) if self.fields else None
 
 
-def there_and_back(record: Record, home: Side, model: CommonModel, via: Side | None = None) -> Trip:
+def measure_round_trip(
+    record: Record, home: ExchangeSide, model: CommonModel, via: ExchangeSide | None = None
+) -> RoundTrip:
     """Convert a record of `home` to the common model and back. With `via`, pass it through that office's form too."""
-    original = in_form(record.values, home)
+    original = restrict_to_form(record.values, home)
     common = to_common(original, home, model)
     if via is not None:
         common = to_common(from_common(common, via), via, model)
     returned = from_common(common, home)
 
-    equal = {key for key, value in original.items() if value is not UNSAID and returned.get(key) == value}
-    unknown = {key for key in original if key not in equal and returned.get(key, "") is UNSAID}
+    equal = {key for key, value in original.items() if value is not UNKNOWN_VALUE and returned.get(key) == value}
+    unknown = {key for key in original if key not in equal and returned.get(key, "") is UNKNOWN_VALUE}
     lost = [key for key in original if key not in equal and key not in unknown]
-    return Trip(len(equal), len(lost), len(unknown), tuple(dict.fromkeys(key.field for key in lost)))
+    return RoundTrip(len(equal), len(lost), len(unknown), tuple(dict.fromkeys(key.field for key in lost)))
 
 
-def together(trips: Iterable[Trip]) -> Trip:
+def sum_round_trips(trips: Iterable[RoundTrip]) -> RoundTrip:
     """Add up several round trips."""
     equal = lost = unknown = 0
     lost_fields: dict[str, None] = {}
@@ -110,45 +112,45 @@ def together(trips: Iterable[Trip]) -> Trip:
         lost += trip.lost
         unknown += trip.unsaid
         lost_fields.update(dict.fromkeys(trip.gone))
-    return Trip(equal, lost, unknown, tuple(lost_fields))
+    return RoundTrip(equal, lost, unknown, tuple(lost_fields))
 
 
-def in_form(values: Values, side: Side) -> Values:
+def restrict_to_form(values: Values, side: ExchangeSide) -> Values:
     """Keep the values that the office's form holds. Where that is unknown, the value becomes `UNSAID`."""
     unrecordable_licences = _list_unrecordable_licences(values, side)
-    form_values: dict[Key, str | Unsaid] = {}
+    form_values: dict[FieldKey, str | UnknownValue] = {}
     for key, value in values.items():
         place = side.form.places.get(key.field)
-        if place is None or place.held is Held.NO or key.licence in unrecordable_licences:
+        if place is None or place.held is FieldSupport.NO or key.licence in unrecordable_licences:
             continue
-        form_values[key] = value if place.held is Held.YES else UNSAID
+        form_values[key] = value if place.held is FieldSupport.YES else UNKNOWN_VALUE
     return form_values
 
 
-def to_common(office_values: Values, side: Side, model: CommonModel) -> Values:
+def to_common(office_values: Values, side: ExchangeSide, model: CommonModel) -> Values:
     """Convert an office's values to the common model: keep the fields that it has, and translate the status."""
     common_values = {key: value for key, value in office_values.items() if key.field in model}
-    status = common_values.get(Key(STATUS))
+    status = common_values.get(FieldKey(STATUS))
     if isinstance(status, str):
         word = side.codes.word(status)
-        common_values[Key(STATUS)] = UNSAID if word is None else word.value
+        common_values[FieldKey(STATUS)] = UNKNOWN_VALUE if word is None else word.value
     return common_values
 
 
-def from_common(common: Values, side: Side) -> Values:
+def from_common(common: Values, side: ExchangeSide) -> Values:
     """Convert common values to an office's form: keep the fields that it holds, and translate or drop the status."""
-    office_values = dict(in_form(common, side))
-    status = office_values.get(Key(STATUS))
+    office_values = dict(restrict_to_form(common, side))
+    status = office_values.get(FieldKey(STATUS))
     if isinstance(status, str):
-        code = side.word_codes.get(Word(status))
+        code = side.word_codes.get(StatusWord(status))
         if code is None:
-            del office_values[Key(STATUS)]
+            del office_values[FieldKey(STATUS)]
         else:
-            office_values[Key(STATUS)] = code
+            office_values[FieldKey(STATUS)] = code
     return office_values
 
 
-def _list_unrecordable_licences(values: Values, side: Side) -> frozenset[int]:
+def _list_unrecordable_licences(values: Values, side: ExchangeSide) -> frozenset[int]:
     """Return the numbers of the licences that this register does not record, because of their exclusivity."""
     refuses_exclusive = side.form.refuses_exclusive
     if refuses_exclusive is None:
@@ -157,6 +159,6 @@ def _list_unrecordable_licences(values: Values, side: Side) -> frozenset[int]:
     return frozenset(key.licence for key, value in values.items() if key.field == EXCLUSIVE and value == refused_value)
 
 
-def _is_default_word(code: str, word: Word, table: StatusTable) -> bool:
+def _is_default_word(code: str, word: StatusWord, table: StatusTable) -> bool:
     """Return whether the model's default rule gives this word to the state that the code names."""
     return any(state.value == code and rule.value is word for state, rule in table.states.items())

@@ -11,8 +11,8 @@ from collections.abc import Mapping
 
 from msgspec.structs import asdict, replace
 
-from ipchain.interop.exchange import Copied, Exchange
-from ipchain.interop.link_end import LinkEnd, Stamp, unsigned
+from ipchain.interop.exchange import CopyResult, Exchange
+from ipchain.interop.link_end import LinkEnd, Stamp, strip_entry_from_stamp
 from ipchain.interop.packets import (
     NO_OFFICE,
     Item,
@@ -21,7 +21,7 @@ from ipchain.interop.packets import (
     Reply,
     SharingPacket,
     SharingReply,
-    news_in,
+    get_news,
 )
 from ipchain.interop.publishing import Publisher
 from ipchain.names import Height, Micros, RightId
@@ -88,11 +88,11 @@ class Sharing:
         """After a block, send requests to the foreign offices that it designated, and the items that peers lack."""
         events = self._begin_sharing(height, at) if self._has_announced else []
 
-        for change in self._registers.take_kept():
+        for change in self._registers.take_written_items():
             encoded_items = encode_items(change.items)
             events.append(ItemsKept(NO_OFFICE, height, "", at, change.right, change.reference, encoded_items))
             self._changed[change.right] = None
-            for link, office in self._publisher.designated_abroad(change):
+            for link, office in self._publisher.list_foreign_designations(change):
                 end = self._ends[link]
                 stamp = (NO_OFFICE, height, link, at, "", f"{change.reference}/to/{office}")
                 packet = replace(
@@ -107,7 +107,7 @@ class Sharing:
         self._changed = {}
         for right_id in changed_rights:
             for link in self._publisher.links_of(right_id):
-                events += self.list_news(self._ends[link], (NO_OFFICE, height, link, at, "", ""), right_id)
+                events += self.send_updates(self._ends[link], (NO_OFFICE, height, link, at, "", ""), right_id)
         return events
 
     def note_dossier(self, packet: Packet) -> None:
@@ -150,12 +150,12 @@ class Sharing:
         right = self._registers.right(right_id)
         return right is not None and bool(right.abroad)
 
-    def copy(self, stamp: Stamp, at: EntryAt, item: Item) -> tuple[Copied | None, list[ItemsCopied]]:
+    def copy(self, stamp: Stamp, at: EntryAt, item: Item) -> tuple[CopyResult | None, list[ItemsCopied]]:
         """Store the record items that a packet or reply carries. The newer ones are forwarded after the block.
 
         The result is None if it carries no update, or pieces of the update are still missing.
         """
-        news = news_in(item)
+        news = get_news(item)
         if news is None:
             return None, []
         _, _, link, _, _, _ = stamp
@@ -169,7 +169,7 @@ class Sharing:
         new_versions = tuple((record_item.key, record_item.version) for record_item in copied.newer)
         return copied, [ItemsCopied(*stamp[:4], news.right, item.number, new_versions)]
 
-    def list_news(self, end: LinkEnd, stamp: Stamp, right_id: RightId, *, again: bool = False) -> list[BorderEvent]:
+    def send_updates(self, end: LinkEnd, stamp: Stamp, right_id: RightId, *, again: bool = False) -> list[BorderEvent]:
         """Send the items of a right and its related rights that the peer lacks."""
         events = self._send_relatives(end, stamp, right_id)
         if items := self._publisher.lacking(end.link.id, right_id):
@@ -180,12 +180,12 @@ class Sharing:
 
     def _send_relatives(self, end: LinkEnd, stamp: Stamp, right_id: RightId) -> list[BorderEvent]:
         relatives = self._publisher.follow(end.link.id, right_id)
-        return [event for relative in relatives for event in self.list_news(end, stamp, relative)]
+        return [event for relative in relatives for event in self.send_updates(end, stamp, relative)]
 
-    def list_again(self, end: LinkEnd, stamp: Stamp) -> list[BorderEvent]:
+    def resend_all(self, end: LinkEnd, stamp: Stamp) -> list[BorderEvent]:
         """Resend every record item of the link, after it was reopened."""
         right_ids = self._publisher.forget(end.link.id)
-        return [event for right_id in right_ids for event in self.list_news(end, stamp, right_id, again=True)]
+        return [event for right_id in right_ids for event in self.send_updates(end, stamp, right_id, again=True)]
 
     def request(
         self,
@@ -197,9 +197,9 @@ class Sharing:
         licence: License | None = None,
     ) -> list[BorderEvent]:
         """Send the items that the peer lacks and then a request, which carries the last piece of them."""
-        events = self._send_relatives(end, unsigned(stamp), right_id)
+        events = self._send_relatives(end, strip_entry_from_stamp(stamp), right_id)
         items = self._publisher.lacking(end.link.id, right_id, packet.to_office)
-        last_piece = self._send_all_but_last(end, unsigned(stamp), right_id, items, events)
+        last_piece = self._send_all_but_last(end, strip_entry_from_stamp(stamp), right_id, items, events)
 
         fields = asdict(replace(packet, number=len(end.outbox.items)))
         request = SharingPacket(**fields, news=last_piece, reference=reference, licence=licence)

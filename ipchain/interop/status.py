@@ -22,7 +22,7 @@ from ipchain.rights.lifecycle import Event, LifeCycle, State
 from ipchain.structs import replaceable
 
 
-class Word(Enum):
+class StatusWord(Enum):
     """The common status words of the Global Brand Database."""
 
     PENDING = "Pending"
@@ -40,7 +40,7 @@ class Basis(Enum):
     MODEL = "model"
 
 
-Rows = Mapping[str, Fact[Word]]
+Rows = Mapping[str, Fact[StatusWord]]
 """The word of each label, by the label's key."""
 
 
@@ -65,7 +65,7 @@ class StatusTable(Struct, frozen=True):
     - `states`: the model's default rule, which gives each life-cycle state a word.
     """
 
-    words: Mapping[Word, Fact[Word]]
+    words: Mapping[StatusWord, Fact[StatusWord]]
     complete: Fact[tuple[OfficeId, ...]]
     st66: Mapping[str, Fact[str]]
     labels: Mapping[str, Label]
@@ -73,10 +73,10 @@ class StatusTable(Struct, frozen=True):
     raw_states: Mapping[OfficeId, Fact[int]]
     remarks: Mapping[OfficeId, Fact[str]]
     ipas: Rows
-    states: Mapping[State, Fact[Word]]
+    states: Mapping[State, Fact[StatusWord]]
 
 
-class Codes(Struct, frozen=True):
+class StatusCodes(Struct, frozen=True):
     """The status codes of one office for one kind of right.
 
     `codes` begins with the states that a right can rest in, in the order of the life-cycle table. The office's other
@@ -91,20 +91,22 @@ class Codes(Struct, frozen=True):
     words: Rows
     used: int
 
-    def word(self, code: str) -> Word | None:
+    def word(self, code: str) -> StatusWord | None:
         """Return the common word of the code, or None if it is unknown."""
         fact = self.words.get(code)
         return None if fact is None else fact.value
 
 
-def codes_of(table: StatusTable, office: OfficeId, kind: Kind, cycle: LifeCycle | None, basis: Basis) -> Codes:
+def build_status_codes(
+    table: StatusTable, office: OfficeId, kind: Kind, cycle: LifeCycle | None, basis: Basis
+) -> StatusCodes:
     """Build the office's codes for a kind of right. `cycle` is None if the office does not register that kind.
 
     Labels are known only for trade marks. Other kinds have just the states of their life cycle, and no sourced rows.
     """
     rows = table.offices.get(office, {}) if kind is Kind.TRADE_MARK and cycle is not None else {}
-    states = resting_states(cycle) if cycle is not None else ()
-    words: dict[str, Fact[Word]] = {}
+    states = list_resting_states(cycle) if cycle is not None else ()
+    words: dict[str, Fact[StatusWord]] = {}
     if basis is Basis.MODEL:
         words.update((state.value, table.states[state]) for state in states if state in table.states)
 
@@ -120,10 +122,10 @@ def codes_of(table: StatusTable, office: OfficeId, kind: Kind, cycle: LifeCycle 
     used_count = len(codes)
     if kind is Kind.TRADE_MARK and basis is Basis.SOURCES and office in table.raw_states:
         used_count = table.raw_states[office].value
-    return Codes(office, codes, words, used_count)
+    return StatusCodes(office, codes, words, used_count)
 
 
-def resting_states(cycle: LifeCycle) -> tuple[State, ...]:
+def list_resting_states(cycle: LifeCycle) -> tuple[State, ...]:
     """List the states that a right can rest in, in table order, without those that a filing only passes through.
 
     States that only a revocation or a missed duty leads to are left out too, so that the metrics are the same under
@@ -170,18 +172,18 @@ class Kappa(Struct, frozen=True):
     expected: Fraction | None = None
 
 
-def coverage(sender: Codes, receiver: Codes) -> Coverage:
+def compute_mapping_coverage(sender: StatusCodes, receiver: StatusCodes) -> Coverage:
     """Count the sender's codes for which both offices have a common word."""
     return Coverage(sum(code in sender.words and code in receiver.words for code in sender.codes), sender.used)
 
 
-def kappa(first: Codes, second: Codes) -> Kappa:
+def compute_status_kappa(first: StatusCodes, second: StatusCodes) -> Kappa:
     """Measure how far two offices give the same word to the codes for which both have one."""
     shared_codes = [code for code in first.codes if code in first.words and code in second.words]
     return cohens_kappa([(first.words[code].value, second.words[code].value) for code in shared_codes])
 
 
-def cohens_kappa(ratings: Sequence[tuple[Word, Word]]) -> Kappa:
+def cohens_kappa(ratings: Sequence[tuple[StatusWord, StatusWord]]) -> Kappa:
     """Compute Cohen's kappa from the two raters' words for each item.
 
     Kappa is (o - e) / (1 - e), where o is the share of equal words and e the share expected by chance (Cohen,
@@ -205,25 +207,25 @@ IPAS: Final = "IPAS"
 """The name of WIPO's software where it is listed beside the codes of offices."""
 
 
-class Mapped(Struct, frozen=True):
+class LabelMapping(Struct, frozen=True):
     """One row: a `label` as written at an office or in IPAS (`where`), and its common word with the source."""
 
     label: str
     where: str
-    word: Fact[Word]
+    word: Fact[StatusWord]
 
 
 class Conflict(Struct, frozen=True):
     """Rows with one meaning, which should all have the same word. They are ordered by label, then by office."""
 
     meaning: str
-    rows: tuple[Mapped, ...]
+    rows: tuple[LabelMapping, ...]
 
     @property
-    def words(self) -> tuple[Word, ...]:
-        """The distinct words of the rows, in the order of `Word`."""
+    def words(self) -> tuple[StatusWord, ...]:
+        """The distinct words of the rows, in the order of `StatusWord`."""
         present = {row.word.value for row in self.rows}
-        return tuple(word for word in Word if word in present)
+        return tuple(word for word in StatusWord if word in present)
 
     @property
     def is_contradictory(self) -> bool:
@@ -231,7 +233,7 @@ class Conflict(Struct, frozen=True):
         return len(self.words) > 1
 
 
-def conflicts(table: StatusTable, among: Collection[OfficeId] | None = None) -> tuple[Conflict, ...]:
+def find_label_conflicts(table: StatusTable, among: Collection[OfficeId] | None = None) -> tuple[Conflict, ...]:
     """Find the groups of labels that have one meaning but several common words, in the order of the labels.
 
     This finds a label with different words at two offices, synonyms with different words at one office, and an office
@@ -247,15 +249,15 @@ def group_by_meaning(table: StatusTable, among: Collection[OfficeId] | None = No
     return tuple(group for group in groups if len(group.rows) > 1)
 
 
-def _list_mappings(table: StatusTable, meaning: str, among: Collection[OfficeId] | None) -> Iterator[Mapped]:
+def _list_mappings(table: StatusTable, meaning: str, among: Collection[OfficeId] | None) -> Iterator[LabelMapping]:
     for label in table.labels.values():
         if label.meaning.value != meaning:
             continue
         for office in sorted(table.offices):
             row = table.offices[office].get(label.key)
             if row is not None and (among is None or office in among):
-                yield Mapped(label.text.value, office, row)
+                yield LabelMapping(label.text.value, office, row)
 
     ipas_row = table.ipas.get(meaning)
     if ipas_row is not None:
-        yield Mapped(meaning, IPAS, ipas_row)
+        yield LabelMapping(meaning, IPAS, ipas_row)

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from ipchain.encoding import digest_of, hexadecimal
 from ipchain.ledger.cached_field import cached_field, drop_cached
-from ipchain.ledger.merkle import root
+from ipchain.ledger.merkle import compute_merkle_root
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, Micros, OfficeId
 
@@ -31,7 +31,7 @@ class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
     @cached_field
     def entries_root(self) -> Digest:
         """RFC 6962 root over the entries' bodies."""
-        return root([entry.body for entry in self.entries])
+        return compute_merkle_root([entry.body for entry in self.entries])
 
     @cached_field
     def entries_bytes(self) -> int:

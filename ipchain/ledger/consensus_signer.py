@@ -9,10 +9,10 @@ Not here: authorising a change (`ipchain.identity.key_history`), and the start o
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.identity.counting import count_check, uncounted
+from ipchain.identity.counting import count_check, without_counting
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import SIGNATURE_BYTES, Signer, Verifier, forged_one_by_one, signed_with
-from ipchain.identity.purposes import KeyRole, role_of
+from ipchain.identity.keys import SIGNATURE_BYTES, Signer, Verifier, find_forged_one_by_one, is_signed_with_key
+from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import Height, OfficeId, Signature
 
@@ -55,7 +55,7 @@ class ConsensusSigner:
             signer = self._ring.signer_for(tenures[-1].key)
             if signer is not None:
                 return signer
-        return self._ring.unknown_to({tenure.key for tenure in tenures})
+        return self._ring.find_unregistered_signer({tenure.key for tenure in tenures})
 
     def _signer(self) -> Signer | None:
         height = self._keys.height + 1 if self._height is None else self._height
@@ -75,7 +75,7 @@ class ConsensusVerifier:
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """Return whether the office's valid key made this signature."""
         keys = self._keys
-        if office not in keys.consensus_key_changed_at or role_of(purpose) is not KeyRole.CONSENSUS:
+        if office not in keys.consensus_key_changed_at or get_key_role(purpose) is not KeyRole.CONSENSUS:
             return self._first.verify(office, purpose, statement, signature)
         height = keys.height + 1 if self._height is None else self._height
         key = keys.consensus_key(office, height)
@@ -87,7 +87,7 @@ class ConsensusVerifier:
         """Verify in bulk unless one of these offices has changed its key."""
         if self._keys.consensus_key_changed_at.keys().isdisjoint(offices):
             return self._first.forged(purpose, statement, offices, signatures)
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
         """Return the verifier for the block at this height."""
@@ -97,7 +97,7 @@ class ConsensusVerifier:
         return ConsensusVerifier(initial_verifier, self._keys, height)
 
 
-class KeysUsed:
+class KeyRecordingVerifier:
     """A `keys.Verifier` that accepts any key that an office ever had, and records in `seen` which one signed.
 
     It is only for observation; `ConsensusVerifier` decides validity. `awaited` is a key that is not on the ledger yet.
@@ -107,7 +107,7 @@ class KeysUsed:
 
     def __init__(self, initial_verifier: Verifier, keys: KeyRegistry, awaited: bytes = b"") -> None:
         self._awaited = (awaited,) if awaited else ()
-        self._first = uncounted(initial_verifier)
+        self._first = without_counting(initial_verifier)
         self._keys = keys
         self.seen: dict[OfficeId, bytes] = {}
 
@@ -125,9 +125,9 @@ class KeysUsed:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Verify one by one, to record each key."""
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
-    def about(self, height: Height) -> "KeysUsed":
+    def about(self, height: Height) -> "KeyRecordingVerifier":
         """Return self."""
         return self
 
@@ -145,4 +145,4 @@ def _verify_with_key(
     if key is None:
         return initial_verifier.verify(office, purpose, statement, signature)
     count_check(initial_verifier)
-    return signed_with(key, keys.history.network, office, purpose, statement, signature)
+    return is_signed_with_key(key, keys.history.network, office, purpose, statement, signature)

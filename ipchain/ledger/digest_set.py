@@ -8,7 +8,7 @@ from typing import Final
 
 from ipchain.names import Digest
 
-NEWEST: Final = 128
+MAX_UNPACKED_DIGESTS: Final = 128
 """The capacity of the ordinary set."""
 
 _DIGEST_BYTES: Final = 32
@@ -49,7 +49,7 @@ class DigestSet:
             return
         self._last_miss = None
         self._newest.add(digest)
-        if len(self._newest) >= NEWEST:
+        if len(self._newest) >= MAX_UNPACKED_DIGESTS:
             self._pack()
 
     def _is_packed(self, digest: bytes) -> bool:

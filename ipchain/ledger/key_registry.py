@@ -17,8 +17,8 @@ from msgspec import Struct
 
 from ipchain.identity.counting import count_check
 from ipchain.identity.key_changes import KeyChange, RotateKey, SignedChange
-from ipchain.identity.key_history import KeyHistory, Renewal, Tenure, changed, followed
-from ipchain.identity.keys import Verifier, signed_with
+from ipchain.identity.key_history import KeyHistory, Renewal, Tenure, apply_key_change, apply_key_notice
+from ipchain.identity.keys import Verifier, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, Transaction
 from ipchain.names import Height, OfficeId
@@ -126,7 +126,7 @@ class KeyRegistry:
         from_height = self.begins(signed.change.role, height)
         if from_height is None:
             return self.history, BY_FILE
-        return changed(self.history, signed, height, from_height)
+        return apply_key_change(self.history, signed, height, from_height)
 
     def begins(self, role: KeyRole, height: Height) -> Height | None:
         """Return the first height at which a change entered at `height` applies; None if it cannot be entered."""
@@ -156,7 +156,7 @@ class KeyRegistry:
         `valid` is the office's key from the next block on: empty if it has none, None if unchanged. `revoked` is the
         key to revoke, or empty.
         """
-        self.history, changes = followed(self.history, office, valid, revoked, height + 1)
+        self.history, changes = apply_key_notice(self.history, office, valid, revoked, height + 1)
         if changes:
             self._event_key_changed_at.setdefault(office, height + 1)
             self.event_keys_unchanged = False
@@ -174,7 +174,7 @@ class KeyRegistry:
         if key is None:
             return verifier.verify(office, purpose, statement, signature)
         count_check(verifier)
-        return signed_with(key, self.history.network, office, purpose, statement, signature)
+        return is_signed_with_key(key, self.history.network, office, purpose, statement, signature)
 
     def is_signed_with(self, key: bytes, content: Transaction) -> bool:
         """Return whether the entry is signed with this event key. Only for offices whose key has changed."""
@@ -224,10 +224,10 @@ class KeyRegistry:
         while self._renewals and self._renewals[0].after < height:
             renewal = self._renewals.pop(0)
             # A file may repeat a change that the ledger already has; it is then refused, which is harmless.
-            self.history, _ = changed(self.history, renewal.signed, renewal.after, renewal.after + 1)
+            self.history, _ = apply_key_change(self.history, renewal.signed, renewal.after, renewal.after + 1)
 
 
-def brings_its_key(content: Transaction, signed: SignedChange) -> bool:
+def is_signed_with_its_new_key(content: Transaction, signed: SignedChange) -> bool:
     """Return whether a rotation is signed with its own new key. That is allowed: the office may have no other."""
     change = signed.change
     return (

@@ -13,7 +13,7 @@ _LEAF = b"\x00"
 _NODE = b"\x01"
 
 
-def root(leaves: Sequence[bytes]) -> Digest:
+def compute_merkle_root(leaves: Sequence[bytes]) -> Digest:
     """Compute the 32-byte Merkle tree head of the list. For an empty list it is the hash of the empty string."""
     if not leaves:
         return Digest(hashlib.sha256(b"").digest())
@@ -26,7 +26,7 @@ def root(leaves: Sequence[bytes]) -> Digest:
     return row[0]
 
 
-def membership_path(leaves: Sequence[bytes], index: int) -> tuple[Digest, ...]:
+def compute_audit_path(leaves: Sequence[bytes], index: int) -> tuple[Digest, ...]:
     """Compute the audit path of leaf `index`, lowest sibling first; 0 <= index < len(leaves)."""
     assert 0 <= index < len(leaves), (index, len(leaves))
     path: list[Digest] = []

@@ -14,7 +14,7 @@ from msgspec import Struct
 
 from ipchain.encoding import decode, digest, encode
 from ipchain.identity.counting import count_check
-from ipchain.identity.keys import Signer, Verifier, signed_with
+from ipchain.identity.keys import Signer, Verifier, is_signed_with_key
 from ipchain.ledger.cached_field import cached_field, with_cached
 from ipchain.names import Digest, OfficeId
 
@@ -61,7 +61,7 @@ class EndorsedKeyedTransaction(KeyedTransaction, frozen=True, array_like=True, t
     endorsements: Endorsements
 
 
-def endorsements_of(content: Transaction) -> Endorsements:
+def get_endorsements(content: Transaction) -> Endorsements:
     """Return the endorsements of a transaction; empty if it has none."""
     return content.endorsements if isinstance(content, EndorsedTransaction | EndorsedKeyedTransaction) else ()
 
@@ -75,7 +75,7 @@ class SignedTransaction(Struct, frozen=True, array_like=True, tag=2, dict=True):
     @cached_field
     def content(self) -> Transaction:
         """The transaction itself. Raises EncodingError when the body is not one."""
-        return transaction_of(self.body)
+        return decode_transaction(self.body)
 
     @cached_field
     def is_signed_with_named_key(self) -> bool:
@@ -83,7 +83,7 @@ class SignedTransaction(Struct, frozen=True, array_like=True, tag=2, dict=True):
         content = self.content
         if not isinstance(content, KeyedTransaction):
             return False
-        return signed_with(content.key, content.network, content.office, PURPOSE, self.body, self.signature)
+        return is_signed_with_key(content.key, content.network, content.office, PURPOSE, self.body, self.signature)
 
     @cached_field
     def digest(self) -> Digest:
@@ -108,7 +108,7 @@ _SUBCLASS_BY_PREFIX: Final[dict[bytes, type[Transaction]]] = {
 """The subclasses of `Transaction` by the first two bytes of their encoding: the field count, and the tag's start."""
 
 
-def transaction_of(body: bytes) -> Transaction:
+def decode_transaction(body: bytes) -> Transaction:
     """Decode the body of an entry. Raises EncodingError."""
     return decode(body, _SUBCLASS_BY_PREFIX.get(body[:2], Transaction))
 
@@ -119,12 +119,12 @@ def sign(transaction: Transaction, signer: Signer) -> SignedTransaction:
     return with_cached(SignedTransaction(body, signer.sign(PURPOSE, body)), content=transaction)
 
 
-def sign_under(key: bytes | None, network: str, content: Transaction, signer: Signer) -> SignedTransaction:
+def sign_with_named_key(key: bytes | None, network: str, content: Transaction, signer: Signer) -> SignedTransaction:
     """Sign a transaction and name the event key in it; None stands for the initial key, which is not named."""
     if key is None:
         return sign(content, signer)
     fields = {field: getattr(content, field) for field in Transaction.__struct_fields__}
-    if endorsements := endorsements_of(content):
+    if endorsements := get_endorsements(content):
         return sign(EndorsedKeyedTransaction(**fields, network=network, key=key, endorsements=endorsements), signer)
     return sign(KeyedTransaction(**fields, network=network, key=key), signer)
 

@@ -37,6 +37,6 @@ class LatenessMeter:
         return Lateness(self.worst_us, self.worst_at, self.allowed_us)
 
 
-def allowed_us(links: Iterable[DirectedLink]) -> Micros:
+def compute_allowed_lateness_us(links: Iterable[DirectedLink]) -> Micros:
     """Return the delay of the slowest open link, but at least `LEAST_ALLOWED_US`."""
     return max(LEAST_ALLOWED_US, *(link.delay_us for link in links if link.is_open), 0)

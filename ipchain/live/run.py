@@ -5,13 +5,13 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Final
 
-from ipchain.live.lateness import LatenessMeter, allowed_us
+from ipchain.live.lateness import LatenessMeter, compute_allowed_lateness_us
 from ipchain.live.schedule import RunSchedule, schedule_end
 from ipchain.node.clock import RunClock
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario_driver.progress import ReportProgress, watch_progress
-from ipchain.scenario_driver.topology import topology_of
+from ipchain.scenario_driver.topology import build_topology
 
 
 class RealTimeRun:
@@ -23,7 +23,9 @@ class RealTimeRun:
     def __init__(self, scenario: Scenario, speed: Fraction) -> None:
         self.scenario: Final = scenario
         self.speed: Final = speed
-        self.meter: Final = LatenessMeter(min(allowed_us(topology_of(part).links()) for part in ledgers_of(scenario)))
+        self.meter: Final = LatenessMeter(
+            min(compute_allowed_lateness_us(build_topology(part).links()) for part in split_by_ledger(scenario))
+        )
         self.schedule: Final = RunSchedule(self.meter)
         self.at: Final = self.schedule.put
         self.clock = RunClock.starting_now(speed)

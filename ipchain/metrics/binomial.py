@@ -45,7 +45,7 @@ class Bounds:
     confidence: Fraction
 
 
-def bounds(count: Count, sides: Sides = "at most", confidence: Fraction = CONFIDENCE) -> Bounds | None:
+def compute_bounds(count: Count, sides: Sides = "at most", confidence: Fraction = CONFIDENCE) -> Bounds | None:
     """Compute exact bounds of the proportion behind a count; None if there were no runs. 0 < confidence < 1.
 
     "at most" has the low bound 0, "at least" the high bound 1. "both" gives each side half of the error probability,
@@ -63,7 +63,7 @@ def bounds(count: Count, sides: Sides = "at most", confidence: Fraction = CONFID
     return Bounds(count, low, high, sides, confidence)
 
 
-def at_least(happened: int, runs: int, share: Fraction) -> Fraction:
+def compute_upper_tail(happened: int, runs: int, share: Fraction) -> Fraction:
     """Compute the exact binomial probability of at least this count, with probability `share` per run."""
     success_weight = share.numerator
     failure_weight = share.denominator - share.numerator
@@ -113,16 +113,16 @@ def _sum_lower_tail(max_count: int, runs: int, p: int, q: int) -> int:
     return total * common_factor
 
 
-def sentence(interval: Bounds) -> str:
+def describe_bounds(interval: Bounds) -> str:
     """Describe the count and its bound, as in "0 of 30: at most 9.5 %". The confidence level is not mentioned."""
     count_text = f"{interval.count.happened} of {interval.count.runs}"
     if interval.sides == "both":
-        return f"{count_text}: {per_cent(interval.low)} to {per_cent(interval.high)}"
+        return f"{count_text}: {format_share_as_percent(interval.low)} to {format_share_as_percent(interval.high)}"
     bound = interval.high if interval.sides == "at most" else interval.low
-    return f"{count_text}: {interval.sides} {per_cent(bound)}"
+    return f"{count_text}: {interval.sides} {format_share_as_percent(bound)}"
 
 
-def per_cent(share: Fraction) -> str:
+def format_share_as_percent(share: Fraction) -> str:
     """Format a share as a percentage, rounded half up: one decimal from 1 % on, two significant digits below that.
 
     So a small positive bound never appears as 0. Likewise, decimals are added so that only 1 appears as 100 %.

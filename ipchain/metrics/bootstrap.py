@@ -4,8 +4,8 @@ Runs are resampled with replacement. The interval is the percentile interval or,
 accelerated one (BCa). Sums are integers, so the bounds are exact fractions. Only the two levels are floats, from
 portable arithmetic, so equal runs and an equal stream give equal results everywhere.
 
-`estimates` resamples several metrics of the same runs together. That costs little more than one metric, and gives the
-same intervals. docs/decisions.md has the coverage for small samples.
+`estimate_means` resamples several metrics of the same runs together. That costs little more than one metric, and gives
+the same intervals. docs/decisions.md has the coverage for small samples.
 
 Sources: Efron 1987, "Better Bootstrap Confidence Intervals", Journal of the American Statistical Association 82; ranks
 of the resamples after Efron and Tibshirani 1993, section 12.5.
@@ -21,7 +21,7 @@ from operator import itemgetter
 from typing import Final, Literal
 
 from ipchain.errors import invariant
-from ipchain.metrics.statistics import NoAnswer, Number, Why, scaled
+from ipchain.metrics.statistics import NoAnswer, Number, Why, scale_to_integers
 from ipchain.portable_math import normal_probability, normal_quantile
 from ipchain.random_streams import RandomStream
 
@@ -29,13 +29,13 @@ Method = Literal["BCa", "percentile"]
 
 CONFIDENCE: Final = Fraction(95, 100)
 RESAMPLES: Final = 10_000
-FEWEST_RUNS: Final = 3
+MIN_BOOTSTRAP_RUNS: Final = 3
 """With fewer runs the jackknife cannot estimate skewness, so no interval is given."""
 
-MOST_RUNS: Final = 65_536
+MAX_BOOTSTRAP_RUNS: Final = 65_536
 """Each run is picked by one 16-bit number of a random stream."""
 
-TARGET: Final = Fraction(5, 100)
+TARGET_HALF_WIDTH: Final = Fraction(5, 100)
 """The default relative half-width that `Precision.more_runs` aims at."""
 
 _RESAMPLES_PER_BATCH = 256
@@ -88,7 +88,7 @@ class Estimate:
     interval: Interval | NoAnswer
 
 
-def estimate(
+def compute_estimate(
     values: Sequence[Number],
     stream: RandomStream,
     statistic: Statistic = MEAN,
@@ -100,17 +100,17 @@ def estimate(
 ) -> Estimate:
     """Estimate the statistic and its interval from one value per run. 0 < confidence < 1, resamples >= 1.
 
-    `widened` corrects for small samples (`plain_levels`), so that thirty runs reach the nominal coverage
+    `widened` corrects for small samples (`compute_percentile_levels`), so that thirty runs reach the nominal coverage
     (docs/decisions.md, 10). There is no interval for fewer than three runs, for runs with equal values, or for an
     estimate that the method cannot place among its resamples. Raises InvariantViolation for more than 65,536 runs.
     """
     _check_arguments(len(values), confidence, resamples)
-    integers, scale = scaled(values)
-    scores = resampled(integers, stream, statistic, resamples) if _can_resample(integers) else ()
+    integers, scale = scale_to_integers(values)
+    scores = score_resamples(integers, stream, statistic, resamples) if _can_resample(integers) else ()
     return _build_estimate(integers, scale, statistic, scores, method, widened=widened, confidence=confidence)
 
 
-def estimates(
+def estimate_means(
     samples: Sequence[Sequence[Number]],
     stream: RandomStream,
     *,
@@ -121,15 +121,15 @@ def estimates(
 ) -> tuple[Estimate, ...]:
     """Estimate the means of several metrics of the same runs.
 
-    Each result equals that of `estimate` with a fresh stream of this name. Raises InvariantViolation if the samples
-    differ in size, and where `estimate` does.
+    Each result equals that of `compute_estimate` with a fresh stream of this name. Raises InvariantViolation if the
+    samples differ in size, and where `compute_estimate` does.
     """
     sizes = {len(values) for values in samples}
     invariant(len(sizes) <= 1, "samples-of-the-same-runs", sizes=sorted(sizes))
     for size in sizes:
         _check_arguments(size, confidence, resamples)
 
-    scaled_samples = [scaled(values) for values in samples]
+    scaled_samples = [scale_to_integers(values) for values in samples]
     varying = [integers for integers, _ in scaled_samples if _can_resample(integers)]
     score_lists = _resample_together(varying, stream, resamples) if varying else iter(())
 
@@ -142,12 +142,12 @@ def estimates(
 
 def _check_arguments(size: int, confidence: Fraction, resamples: int) -> None:
     invariant(0 < confidence < 1, "confidence-in-range", confidence=confidence)
-    invariant(resamples >= 1 and size <= MOST_RUNS, "can-resample", resamples=resamples, runs=size)
+    invariant(resamples >= 1 and size <= MAX_BOOTSTRAP_RUNS, "can-resample", resamples=resamples, runs=size)
 
 
 def _can_resample(values: Sequence[int]) -> bool:
     """Return whether there are enough runs for an interval, and their values differ."""
-    return len(values) >= FEWEST_RUNS and len(set(values)) > 1
+    return len(values) >= MIN_BOOTSTRAP_RUNS and len(set(values)) > 1
 
 
 def _build_estimate(
@@ -167,18 +167,22 @@ def _build_estimate(
     divisor = scale * size if statistic.per_value else scale
     value = Fraction(statistic.score(values), divisor)
     if not _can_resample(values):
-        reason = Why.TOO_FEW if size < FEWEST_RUNS else Why.ALL_EQUAL
+        reason = Why.TOO_FEW if size < MIN_BOOTSTRAP_RUNS else Why.ALL_EQUAL
         return Estimate(statistic.name, size, value, NoAnswer(reason, size))
 
-    percentile_levels = plain_levels(confidence, size if widened else None)
-    levels = percentile_levels if method == "percentile" else bca_levels(values, scores, statistic, percentile_levels)
+    percentile_levels = compute_percentile_levels(confidence, size if widened else None)
+    levels = (
+        percentile_levels
+        if method == "percentile"
+        else compute_bca_levels(values, scores, statistic, percentile_levels)
+    )
     if isinstance(levels, Why):
         return Estimate(statistic.name, size, value, NoAnswer(levels, size))
-    low, high = (Fraction(score, divisor) for score in cut(scores, levels))
+    low, high = (Fraction(score, divisor) for score in select_interval_scores(scores, levels))
     return Estimate(statistic.name, size, value, Interval(low, high, confidence, method, widened, len(scores)))
 
 
-def resampled(values: Sequence[int], stream: RandomStream, statistic: Statistic, resamples: int) -> list[int]:
+def score_resamples(values: Sequence[int], stream: RandomStream, statistic: Statistic, resamples: int) -> list[int]:
     """Return the scores of this many resamples, in ascending order."""
     return sorted(map(statistic.score, _draw_resamples(values, stream, resamples)))
 
@@ -200,7 +204,7 @@ def _draw_resamples(values: Sequence[int], stream: RandomStream, resamples: int)
 
 
 def _resample_together(samples: Sequence[Sequence[int]], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
-    """Yield for each sample what `resampled` gives for its mean, using the same draws for all of them.
+    """Yield for each sample what `score_resamples` gives for its mean, using the same draws for all of them.
 
     The values of one run are packed into one long integer, each in a field wide enough for its total. So one addition
     adds all metrics.
@@ -224,7 +228,7 @@ def _resample_together(samples: Sequence[Sequence[int]], stream: RandomStream, r
         yield sorted(size * minimum + total for total in totals)
 
 
-def plain_levels(confidence: Fraction, widened_for: int | None = None) -> tuple[float, float]:
+def compute_percentile_levels(confidence: Fraction, widened_for: int | None = None) -> tuple[float, float]:
     """Compute the two quantile levels of the percentile interval: 2.5 % and 97.5 % for a confidence of 95 %.
 
     `widened_for` is the number of runs, if the interval is to be corrected for a small sample. A resample varies less
@@ -258,7 +262,7 @@ def student_quantile(p: float, degrees_of_freedom: int) -> float:
     return total
 
 
-def bca_levels(
+def compute_bca_levels(
     values: Sequence[int], scores: Sequence[int], statistic: Statistic, percentile_levels: tuple[float, float]
 ) -> tuple[float, float] | Why:
     """Compute the bias-corrected and accelerated levels (Efron 1987), or return why there are none.
@@ -273,7 +277,7 @@ def bca_levels(
         return Why.BEYOND_RESAMPLES
 
     bias = normal_quantile(twice_below / (2 * len(scores)))
-    acceleration_factor = acceleration(values, statistic)
+    acceleration_factor = compute_acceleration(values, statistic)
     levels = []
     for level in percentile_levels:
         shifted = bias + normal_quantile(level)
@@ -283,7 +287,7 @@ def bca_levels(
     return levels[0], levels[1]
 
 
-def acceleration(values: Sequence[int], statistic: Statistic) -> float:
+def compute_acceleration(values: Sequence[int], statistic: Statistic) -> float:
     """Compute one sixth of the skewness of the jackknife, which leaves out each run in turn.
 
     The result is exact but for one division and one root. It is 0 if leaving out a run never changes the estimate.
@@ -300,7 +304,7 @@ def acceleration(values: Sequence[int], statistic: Statistic) -> float:
     return magnitude if cubes > 0 else -magnitude
 
 
-def cut(scores: Sequence[int], levels: tuple[float, float]) -> tuple[int, int]:
+def select_interval_scores(scores: Sequence[int], levels: tuple[float, float]) -> tuple[int, int]:
     """Select the scores at these levels. Of B scores the rank is (B + 1) x level, rounded outwards."""
     count = len(scores)
     low_rank = min(max(floor((count + 1) * levels[0]), 1), count)
@@ -320,7 +324,7 @@ class Precision:
     more_runs: int
 
 
-def precision(result: Estimate, target: Fraction = TARGET) -> Precision | NoAnswer:
+def compute_precision(result: Estimate, target: Fraction = TARGET_HALF_WIDTH) -> Precision | NoAnswer:
     """Forecast how many more runs reach the target, given that the width falls with the root of their number.
 
     The forecast rests on the spread of the runs so far. There is no answer without an interval, or if the estimate is

@@ -6,17 +6,17 @@ from datetime import date
 from msgspec import Struct
 
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.metrics.legal_calendar import legal_calendar
-from ipchain.metrics.replayed_registers import replay
+from ipchain.metrics.legal_calendar import build_legal_calendar
+from ipchain.metrics.replayed_registers import prepare_replay
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.actions import IMPORT, Correct, Import, Register
 from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
-from ipchain.rights.entry_reader import read
+from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import neighbours_of
+from ipchain.scenario.parts import build_neighbours
 from ipchain.trace import EntryExecuted, Event
 
 
@@ -33,10 +33,12 @@ class CoexistingMarks(Struct, frozen=True):
 Coexisting = tuple[CoexistingMarks, ...]
 
 
-def coexisting_marks(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> Coexisting:
+def find_coexisting_marks(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> Coexisting:
     """Return one row for each later mark and office."""
     profiles = {office.code: office.legal for office in scenario.offices}
-    run = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
+    run = prepare_replay(
+        records, profiles, find_latest_start_date(scenario), scenario.courts, build_neighbours(scenario)
+    )
 
     # Only a mark filed or corrected in the run counts: two imported marks already coexisted before it.
     words = list(filter(None, map(_read_words, run.entries)))
@@ -49,21 +51,21 @@ def coexisting_marks(scenario: Scenario, records: Sequence[tuple[Micros, Event]]
 
     for _ in run:  # execute all entries
         pass
-    last_day = legal_calendar(scenario.calendar, records).on(records[-1][0])
+    last_day = build_legal_calendar(scenario.calendar, records).on(records[-1][0])
     today = max(run.registers.today, last_day)
     return tuple(pair for office in profiles for pair in _find_pairs(office, run.registers, today, new_words))
 
 
 def _list_imported_words(entries: Sequence[EntryExecuted]) -> Iterator[str]:
     for entry in entries:
-        action = read(SignedTransaction(entry.body, entry.signature)).action if entry.verb == IMPORT else None
+        action = parse_entry(SignedTransaction(entry.body, entry.signature)).action if entry.verb == IMPORT else None
         if isinstance(action, Import):
             yield from (normalise_mark(holding.words) for holding in action.holdings)
 
 
 def _read_words(entry: EntryExecuted) -> str:
     """Return the normalised words of the mark that the entry files or corrects; empty for any other entry."""
-    match read(SignedTransaction(entry.body, entry.signature)).action:
+    match parse_entry(SignedTransaction(entry.body, entry.signature)).action:
         case Register(words=words) | Correct(field="words", value=words):
             return normalise_mark(words)
         case _:

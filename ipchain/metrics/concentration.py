@@ -25,7 +25,7 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event
 
 
-class Held(Struct, frozen=True):
+class ShareConcentration(Struct, frozen=True):
     """The amount that each holder has, in the order given, and measures of how unequal the amounts are.
 
     `nakamoto_half` and `nakamoto_third` are the fewest holders with more than 1/2 and 1/3 of the total. `gini` ranges
@@ -44,12 +44,12 @@ class Held(Struct, frozen=True):
     evenness: float | None
 
 
-def held(amounts: Sequence[tuple[str, int]]) -> Held | None:
+def measure_share_concentration(amounts: Sequence[tuple[str, int]]) -> ShareConcentration | None:
     """Measure the concentration of these amounts (>= 0); None if their total is zero."""
     counts = [amount for _, amount in amounts]
     if not sum(counts):
         return None
-    return Held(
+    return ShareConcentration(
         amounts=tuple(amounts),
         nakamoto_half=nakamoto_coefficient(counts, HALF),
         nakamoto_third=nakamoto_coefficient(counts, THIRD),
@@ -62,7 +62,9 @@ def held(amounts: Sequence[tuple[str, int]]) -> Held | None:
     )
 
 
-def blocks_proposed(offices: Sequence[OfficeId], events: Iterable[tuple[Micros, Event]]) -> tuple[tuple[str, int], ...]:
+def count_blocks_proposed(
+    offices: Sequence[OfficeId], events: Iterable[tuple[Micros, Event]]
+) -> tuple[tuple[str, int], ...]:
     """Count the non-empty blocks that each office proposed, each height once.
 
     Empty blocks, such as a new leader's first entry or a null request, belong to the protocol and are left out.
@@ -77,7 +79,7 @@ def blocks_proposed(offices: Sequence[OfficeId], events: Iterable[tuple[Micros, 
     return tuple(counts.items())
 
 
-def time_led_us(offices: Sequence[OfficeId], leadership: Leadership, end: Micros) -> tuple[tuple[str, int], ...]:
+def sum_time_led_us(offices: Sequence[OfficeId], leadership: Leadership, end: Micros) -> tuple[tuple[str, int], ...]:
     """Sum the microseconds for which each office was leader, in a run that ended at `end`."""
     totals_us = dict.fromkeys(offices, 0)
     for reign in leadership.reigns:

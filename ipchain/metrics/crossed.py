@@ -17,23 +17,23 @@ from msgspec.structs import replace
 
 from ipchain.interop.exchange import NOT_JUDGED
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.metrics.legal_calendar import legal_calendar
-from ipchain.metrics.news import Spread
-from ipchain.metrics.replayed_registers import BARRED
+from ipchain.metrics.legal_calendar import build_legal_calendar
+from ipchain.metrics.news import ChangePropagation
+from ipchain.metrics.replayed_registers import BARRING_REASONS
 from ipchain.names import Digest, Height, Micros, OfficeId, RightId
 from ipchain.rights import crossing, requests
 from ipchain.rights.actions import VERBS, License
-from ipchain.rights.calendar import latest_day
-from ipchain.rights.entry_reader import read
+from ipchain.rights.calendar import compute_latest_legal_date
+from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.reasons import LINK_REASONS
-from ipchain.rights.record_items import decode_items, deposits_in
+from ipchain.rights.record_items import decode_items, list_deposits_in
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Designation, Right
 from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
 from ipchain.rights.shared_record import SharedRecord
 from ipchain.rights.view import EntryAt, Owners
-from ipchain.scenario.checking.times import latest_start
-from ipchain.scenario.data.law_editions import adopted_profiles
+from ipchain.scenario.checking.step_dates import find_latest_start_date
+from ipchain.scenario.data.law_editions import load_adopted_profiles
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Move, Recognise, Step
 from ipchain.trace import (
@@ -49,7 +49,9 @@ from ipchain.trace import (
     StepDecided,
 )
 
-_NON_LEGAL_REASONS: Final = frozenset({*LINK_REASONS, *NOT_JUDGED, *BARRED, "number-taken"}) - {"order-of-court"}
+_NON_LEGAL_REASONS: Final = frozenset({*LINK_REASONS, *NOT_JUDGED, *BARRING_REASONS, "number-taken"}) - {
+    "order-of-court"
+}
 
 _MISSING_DATA_REASONS: Final = frozenset({"unknown-right", "entry-unknown", "unknown-deposit"})
 """Refusals that only show what the reference ledger lacks: data from the load or an import, or an entry it refused."""
@@ -71,7 +73,7 @@ class Outcome(Struct, frozen=True):
     owners: Owners = ()
 
 
-class Crossing(Struct, frozen=True):
+class CrossedEntry(Struct, frozen=True):
     """The request `reference` was judged at `office` before the request `news` of another ledger was known there.
 
     `on_one_ledger` is its outcome on the reference ledger. `arrived_at` is when the news came; None if it never did.
@@ -107,14 +109,14 @@ class NewsWindow:
 
     def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> None:
         records = [record for record in records if isinstance(record[1], WATCHED)]
-        self.spread: Final = Spread(scenario)
+        self.spread: Final = ChangePropagation(scenario)
         self.judged: Final[list[tuple[Micros, OfficeId]]] = []
         self._scenario = scenario
-        self._start = latest_start(scenario)
+        self._start = find_latest_start_date(scenario)
         self._profiles = {office.code: office.legal for office in scenario.offices}
         self._reference = Registers(dict(self._profiles), {}, courts=scenario.courts)
         jumps = [(now, event) for now, event in records if type(event) is CalendarJumped]
-        self._calendar = legal_calendar(scenario.calendar, jumps)
+        self._calendar = build_legal_calendar(scenario.calendar, jumps)
         self._licence_step_of = {
             step.id: step.act.entry_of for step in scenario.steps if isinstance(step.act, Recognise)
         }
@@ -129,7 +131,7 @@ class NewsWindow:
         self._sent_packets: dict[str, PacketSent] = {}
         self._ambiguous_ids: set[str] = set()
         """The ids under which two ledgers have filed different rights."""
-        self._crossed_entries: list[tuple[Crossing, RightId]] = []
+        self._crossed_entries: list[tuple[CrossedEntry, RightId]] = []
 
         for now, event in records:
             self.spread.observe(now, event)
@@ -166,7 +168,7 @@ class NewsWindow:
             self._apply_items(event)
         elif type(event) is DecisionEnacted and not event.obstacle:
             offices = next(candidate.offices for candidate in self._scenario.ledgers if candidate.name == ledger)
-            if adopted := adopted_profiles(event.concerns, offices):
+            if adopted := load_adopted_profiles(event.concerns, offices):
                 self._profiles |= adopted
                 self._reference.change_law(dict(self._profiles))
 
@@ -179,7 +181,7 @@ class NewsWindow:
         right_id = RightId(event.right)
         current_right = self._reference.right(right_id)
         items = decode_items(event.items)
-        for deposit in deposits_in(right_id, items):
+        for deposit in list_deposits_in(right_id, items):
             self._reference.deposits.put(deposit)
             if not deposit.right:
                 return
@@ -194,11 +196,11 @@ class NewsWindow:
 
     def _check_entry(self, now: Micros, ledger: str, event: EntryExecuted) -> None:
         """Compare the outcome of an executed entry with its outcome on the reference ledger."""
-        if event.reason in BARRED:
+        if event.reason in BARRING_REASONS:
             return
 
-        parsed = read(SignedTransaction(event.body, event.signature))
-        latest_ordinal = date.max.toordinal() if self._start is None else latest_day(self._start, now)
+        parsed = parse_entry(SignedTransaction(event.body, event.signature))
+        latest_ordinal = date.max.toordinal() if self._start is None else compute_latest_legal_date(self._start, now)
         entry_date = date.fromordinal(max(1, min(parsed.legal_date, latest_ordinal)))
         today = max(self._ledger_dates.get(ledger, date.min), entry_date)
         self._ledger_dates[ledger] = today
@@ -210,7 +212,7 @@ class NewsWindow:
             return
 
         position = _build_position(event.height, event.entry, event.signer)
-        judge = partial(self._reference.rehearse, parsed, position, today)
+        judge = partial(self._reference.dry_run, parsed, position, today)
         names = (parsed.right, getattr(parsed.action, "transforms", ""), getattr(parsed.action, "priority_of", ""))
         right_ids = [RightId(name) for name in names if name]
         is_assignment = event.verb == "assign" and is_final
@@ -243,7 +245,7 @@ class NewsWindow:
             case = self._reference.case(move.at_office, _build_position(Height(0), "", ""))
             if right is None:
                 return Refused("unknown-right")
-            refusal = requests.refusal_to_leave(right, move.to_office, case)
+            refusal = requests.check_title_departure(right, move.to_office, case)
             return Refused(refusal) if refusal else Entered(right)
 
         self._reference.begin_day(self._find_date_before(now, step.ledger))
@@ -259,11 +261,11 @@ class NewsWindow:
             original = self._licences.get(self._licence_step_of.get(reference, ""))
             ruling = Refused("entry-unknown") if original is None else _judge_recognition(*original, right, case)
         elif sent.kind == "title":
-            ruling = requests.arrive(right, case, self._reference).ruling
+            ruling = requests.judge_title_arrival(right, case, self._reference).ruling
         else:
             if not right.designation(sent.to_office):  # an older edition of the law records no designation
                 right = replace(right, awaiting=(*right.awaiting, Designation(sent.to_office, case.today)))
-            ruling = requests.take("extension", right, None, None, case, self._reference).ruling
+            ruling = requests.judge_request("extension", right, None, None, case, self._reference).ruling
         return Refused(ruling.reason) if ruling.reason else ruling
 
     def _compare(
@@ -289,7 +291,7 @@ class NewsWindow:
         if _differs_in_law(outcome, expected):
             news = self._cause(ledger, judge, expected, right_ids)
             if news is not None:
-                entry = Crossing(
+                entry = CrossedEntry(
                     reference, right_id, ledger, office, now, outcome, expected, news.reference, news.ledger
                 )
                 self._crossed_entries.append((entry, news.name))
@@ -363,7 +365,9 @@ def _judge_recognition(
     recorded_licence = next((licence for licence in right.licences if licence.entry == entry), None)
     if recorded_licence is None:
         return Refused("entry-unknown")
-    return requests.recognise(original, crossing.terms_of(recorded_licence), original_right.title, right, case).ruling
+    return requests.recognise(
+        original, crossing.build_licence_terms(recorded_licence), original_right.title, right, case
+    ).ruling
 
 
 def _build_outcome(ruling: Ruling | Imported, compared_with: Outcome) -> Outcome:

@@ -24,14 +24,14 @@ from msgspec import Struct, field
 from ipchain.errors import EncodingError
 from ipchain.governance.motions import VERBS as GOVERNANCE_VERBS
 from ipchain.interop import layers
-from ipchain.interop.layers import HARMLESS, Family, Handed, Layer, layer_of
-from ipchain.interop.office_pairs import Partner, partner
-from ipchain.interop.record_form import Held
+from ipchain.interop.layers import HARMLESS, ExchangeOutcome, Layer, ReasonFamily, get_layer
+from ipchain.interop.office_pairs import Partner, build_partner
+from ipchain.interop.record_form import FieldSupport
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.requests import IN_TIME_US, TAKES_EFFECT
 from ipchain.names import Digest, Micros, OfficeId
-from ipchain.office.obligations import answer_reference
+from ipchain.office.obligations import format_answer_reference
 from ipchain.rights.actions import VERBS, Answer, Extend, decode_action
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.standards import Standards
@@ -52,7 +52,7 @@ from ipchain.trace import (
 )
 from ipchain.trace.packed_messages import PackedMessages
 
-Sort = Literal["request", "designation", "certificate", "motion"]
+CrossingKind = Literal["request", "designation", "certificate", "motion"]
 
 _KINDS: Final = {kind.value: kind for kind in Kind}
 
@@ -64,12 +64,12 @@ class Crossing(Struct, frozen=True):
     party's request.
     """
 
-    sort: Sort
+    sort: CrossingKind
     request: str
     verb: str
     sender: OfficeId
     receiver: OfficeId
-    handed: Handed
+    handed: ExchangeOutcome
     why: str = ""
 
 
@@ -156,7 +156,7 @@ def _list_requests(trace: _TraceIndex) -> Iterator[Crossing]:
             answer = None if decision is None else (decision[0], decision[1].reason)
         else:
             continue
-        stop = _judge_answer(answer, request.due, trace.end, Family.RIGHTS)
+        stop = _judge_answer(answer, request.due, trace.end, ReasonFamily.RIGHTS)
         if stop is not None:
             yield _build_crossing("request", reference, request.verb, office, office, stop)
 
@@ -165,7 +165,9 @@ _Stop = tuple[Layer | None, str]
 """The layer that stopped a crossing and the reason code; (None, "") if it passed."""
 
 
-def _judge_answer(answer: tuple[Micros, str] | None, since: Micros, end: Micros, *families: Family) -> _Stop | None:
+def _judge_answer(
+    answer: tuple[Micros, str] | None, since: Micros, end: Micros, *families: ReasonFamily
+) -> _Stop | None:
     """Judge a crossing that began at `since` by the time and reason of its answer; None if it is too early to tell."""
     if answer is None:
         if end - since < IN_TIME_US:
@@ -174,7 +176,7 @@ def _judge_answer(answer: tuple[Micros, str] | None, since: Micros, end: Micros,
     answered_at, reason = answer
     if answered_at - since > IN_TIME_US:
         return Layer.TECHNICAL, layers.DELIVERED_LATE
-    return (layer_of(reason, *families), reason) if reason else (None, "")
+    return (get_layer(reason, *families), reason) if reason else (None, "")
 
 
 # ---- designations -------------------------------------------------------------------------------
@@ -185,7 +187,7 @@ def _list_designations(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
     for entry, extension in trace.extensions.items():
         event = extension.event
         for office in extension.to:
-            reference = answer_reference(Digest(bytes.fromhex(entry)), office)
+            reference = format_answer_reference(Digest(bytes.fromhex(entry)), office)
             stop = _judge_designation(trace, extension, office, reference, review_us.get(office, 0))
             if stop is None:
                 continue
@@ -194,9 +196,9 @@ def _list_designations(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
             stopped_at, _ = stop
             if stopped_at not in {Layer.TECHNICAL, Layer.SEMANTIC} and len(event.owners) > 1:
                 records_shares = partners.get(office, event.kind).side.form.places["owner_shares"].held
-                if records_shares is Held.NO:
+                if records_shares is FieldSupport.NO:
                     stop = (Layer.SEMANTIC, layers.NO_PLACE)
-                elif records_shares is Held.UNKNOWN:
+                elif records_shares is FieldSupport.UNKNOWN:
                     unjudged = frozenset({Layer.SEMANTIC})
             yield _build_crossing("designation", reference, "answer", event.signer, office, stop, unjudged)
 
@@ -219,7 +221,7 @@ def _judge_designation(
 
     answered_at, entry = answer
     reason = entry.reason or _read_refusal(entry)
-    layer = layer_of(reason, Family.RIGHTS) if reason else None
+    layer = get_layer(reason, ReasonFamily.RIGHTS) if reason else None
     is_late = answered_at - delivered_at > allowed_us
     if is_late and layer in {None, Layer.LEGAL}:
         return Layer.ORGANISATIONAL, layers.ANSWERED_LATE
@@ -264,7 +266,7 @@ def _list_certificates(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
             decided_at, decision = trace.steps[step.id]
             # An outdated certificate was read and understood, so no layer stopped it.
             answer = (decided_at, "" if decision.outcome == "outdated" else decision.reason)
-        stop = _judge_answer(answer, request.due, trace.end, Family.CERTIFICATE, Family.RIGHTS)
+        stop = _judge_answer(answer, request.due, trace.end, ReasonFamily.CERTIFICATE, ReasonFamily.RIGHTS)
         if stop is None:
             continue
 
@@ -290,7 +292,7 @@ class _Partners:
     def get(self, office: OfficeId, kind: str) -> Partner:
         cached = self._cache.get((office, kind))
         if cached is None:
-            cached = partner(self._profiles[office], _KINDS[kind], self._standards.model, self._standards.table)
+            cached = build_partner(self._profiles[office], _KINDS[kind], self._standards.model, self._standards.table)
             self._cache[office, kind] = cached
         return cached
 
@@ -314,12 +316,14 @@ class _Partners:
 def _list_motions(trace: _TraceIndex) -> Iterator[Crossing]:
     for event in trace.motions:
         reason = event.reason
-        stop: _Stop = (layer_of(reason, Family.GOVERNANCE, Family.RIGHTS), reason) if reason else (None, "")
+        stop: _Stop = (
+            (get_layer(reason, ReasonFamily.GOVERNANCE, ReasonFamily.RIGHTS), reason) if reason else (None, "")
+        )
         yield _build_crossing("motion", event.reference, event.verb, event.signer, event.signer, stop)
 
 
 def _build_crossing(
-    sort: Sort,
+    sort: CrossingKind,
     request: str,
     verb: str,
     sender: OfficeId,
@@ -328,7 +332,7 @@ def _build_crossing(
     unjudged: frozenset[Layer] = frozenset(),
 ) -> Crossing:
     layer, reason = stop
-    return Crossing(sort, request, verb, sender, receiver, Handed(layer, unjudged), reason)
+    return Crossing(sort, request, verb, sender, receiver, ExchangeOutcome(layer, unjudged), reason)
 
 
 # ---- messages -----------------------------------------------------------------------------------
@@ -356,7 +360,7 @@ class Deliveries(Struct, frozen=True):
         return Fraction(self.passed, self.sent) if self.sent else None
 
 
-def deliveries(records: Iterable[tuple[Micros, Event]]) -> Deliveries:
+def count_deliveries(records: Iterable[tuple[Micros, Event]]) -> Deliveries:
     """Count the messages of a run that were sent, lost and refused."""
     sent = lost = refused = 0
     for now, event in records:

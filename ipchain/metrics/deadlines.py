@@ -27,12 +27,12 @@ from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.rights.actions import Action, Answer, Oppose, Register, Renew
 from ipchain.rights.calendar import add_term, is_ordinal
 from ipchain.rights.clauses import LEDGER_DAY
-from ipchain.rights.entry_reader import counts_from
-from ipchain.rights.law import OfficeLaw, laws_of
-from ipchain.rights.legal_profile import USUAL_LIMIT, Kind, LegalProfile, Term
-from ipchain.rights.periods import to_claim_priority
+from ipchain.rights.entry_reader import find_effective_date
+from ipchain.rights.law import OfficeLaw, build_office_laws
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, Kind, LegalProfile, Term
+from ipchain.rights.periods import find_priority_period
 from ipchain.rights.register import Registers
-from ipchain.rights.routes import last_day_to_refuse
+from ipchain.rights.routes import find_last_day_to_refuse
 from ipchain.scenario.sections import steps as acts
 from ipchain.scenario.sections.steps import Step
 from ipchain.trace import EntryExecuted, Event, Requested
@@ -40,7 +40,7 @@ from ipchain.trace import EntryExecuted, Event, Requested
 _ONE_DAY: Final = timedelta(days=1)
 
 
-class Sort(Enum):
+class ClaimKind(Enum):
     """The kinds of claim that have a time limit."""
 
     PRIORITY = "priority"
@@ -49,11 +49,11 @@ class Sort(Enum):
     REFUSAL = "refusal"
 
 
-_LATENESS_REASONS: Final[Mapping[Sort, frozenset[str]]] = {
-    Sort.PRIORITY: frozenset({"priority-too-late"}),
-    Sort.OPPOSITION: frozenset({"window-closed"}),
-    Sort.RENEWAL: frozenset({"life-cycle"}),
-    Sort.REFUSAL: frozenset(),
+_LATENESS_REASONS: Final[Mapping[ClaimKind, frozenset[str]]] = {
+    ClaimKind.PRIORITY: frozenset({"priority-too-late"}),
+    ClaimKind.OPPOSITION: frozenset({"window-closed"}),
+    ClaimKind.RENEWAL: frozenset({"life-cycle"}),
+    ClaimKind.REFUSAL: frozenset(),
 }
 """The refusals that mean that a time limit was missed. A late renewal finds a right that has already ended."""
 
@@ -61,7 +61,7 @@ _LATENESS_REASONS: Final[Mapping[Sort, frozenset[str]]] = {
 class Claim(Struct, frozen=True):
     """One claim. `last` is the last day on which it is in time; `final_on` is None if it was open at the end."""
 
-    sort: Sort
+    sort: ClaimKind
     office: OfficeId
     right: str
     due_on: date
@@ -91,14 +91,14 @@ class Survival(Struct, frozen=True):
         return Fraction(self.met, self.without) if self.without else None
 
 
-def survival(claims: Sequence[Claim]) -> Survival:
+def count_survival(claims: Sequence[Claim]) -> Survival:
     """Count the claims that were in time when due, and those of them that were still in time when final."""
     timely_claims = [claim for claim in claims if claim.in_time_without_delay]
     return Survival(sum(claim.in_time for claim in timely_claims), len(timely_claims))
 
 
 class _Deadline(NamedTuple):
-    sort: Sort
+    sort: ClaimKind
     last_day: date
 
 
@@ -113,7 +113,7 @@ class _RequestDates(NamedTuple):
     end_of_run: date
 
 
-def claims_of(
+def find_claims(
     run: Replay,
     records: Iterable[tuple[Micros, Event]],
     steps: Iterable[Step],
@@ -125,7 +125,7 @@ def claims_of(
     This replays the run to its end.
     """
     dates = _read_request_dates(records, calendar)
-    laws = laws_of(profiles)
+    laws = build_office_laws(profiles)
     claims: list[Claim] = []
 
     on_ledger: set[tuple[OfficeId, str]] = set()
@@ -171,9 +171,9 @@ def _find_ledger_claim(
     final_at = dates.final_at.get(entry.entry)
     final_on = None if final_at is None else dates.calendar.on(final_at)
     law = laws[entry.signer]
-    is_dated_by_receipt = law.dated_by.model == "receipt" and sort is not Sort.REFUSAL
+    is_dated_by_receipt = law.dated_by.model == "receipt" and sort is not ClaimKind.REFUSAL
     if final_on is not None and (is_dated_by_receipt or law.has(LEDGER_DAY)):
-        date_or_refusal = counts_from(reading, law, max(run.registers.today, entry_date))
+        date_or_refusal = find_effective_date(reading, law, max(run.registers.today, entry_date))
         if not isinstance(date_or_refusal, str):
             final_on = date_or_refusal
 
@@ -208,14 +208,14 @@ def _find_open_claim(
 
     # An office that dates by receipt can still enter the claim with its original date for some time.
     due_on = dates.calendar.on(due_at)
-    backdating_limit = (law.dated_by.at_most or USUAL_LIMIT) if law.dated_by.model == "receipt" else Term()
+    backdating_limit = (law.dated_by.at_most or DEFAULT_RECEIPT_LIMIT) if law.dated_by.model == "receipt" else Term()
     if dates.end_of_run <= max(deadline.last_day, add_term(due_on, backdating_limit)):
         return None
     return Claim(deadline.sort, act.at_office, act.right, due_on, None, deadline.last_day)
 
 
-def keep_for_claims(run: Replay, steps: Iterable[Step]) -> None:
-    """Drop from the replay the entries that `claims_of` does not need, which are all if there is no claim."""
+def keep_entries_for_claims(run: Replay, steps: Iterable[Step]) -> None:
+    """Drop from the replay the entries that `find_claims` does not need, which are all if there is no claim."""
     right_ids: set[str] = set()
     for step in steps:
         priority_of = getattr(step.act, "priority_of", "")
@@ -256,10 +256,10 @@ def _find_refusal_deadline(answer: Answer, office: OfficeId, registers: Register
     if designation is None:
         return None
     if designation.route:
-        last_day = last_day_to_refuse(designation, law)
+        last_day = find_last_day_to_refuse(designation, law)
     else:
         last_day = add_term(designation.asked_on, Term(months=months)) if months else None
-    return None if last_day is None else _Deadline(Sort.REFUSAL, last_day)
+    return None if last_day is None else _Deadline(ClaimKind.REFUSAL, last_day)
 
 
 def _find_priority_deadline(
@@ -269,8 +269,8 @@ def _find_priority_deadline(
     later_kind = next((kind for kind in Kind if kind.value == kind_name), None)
     if not earlier_right or not later_kind:
         return None
-    period = to_claim_priority(earlier_right.kind, earlier_right.filed_on, later_kind, law)
-    return _Deadline(Sort.PRIORITY, period.last_day) if period and period.last_day else None
+    period = find_priority_period(earlier_right.kind, earlier_right.filed_on, later_kind, law)
+    return _Deadline(ClaimKind.PRIORITY, period.last_day) if period and period.last_day else None
 
 
 def _find_part_deadline(action: Oppose | Renew, office: OfficeId, registers: Registers) -> _Deadline | None:
@@ -280,9 +280,11 @@ def _find_part_deadline(action: Oppose | Renew, office: OfficeId, registers: Reg
     if part is None:
         return None
     if isinstance(action, Oppose):
-        return None if part.opposable_until is None else _Deadline(Sort.OPPOSITION, part.opposable_until - _ONE_DAY)
+        return (
+            None if part.opposable_until is None else _Deadline(ClaimKind.OPPOSITION, part.opposable_until - _ONE_DAY)
+        )
     ends_on = part.grace_until or part.expires_on
-    return None if ends_on is None else _Deadline(Sort.RENEWAL, ends_on - _ONE_DAY)
+    return None if ends_on is None else _Deadline(ClaimKind.RENEWAL, ends_on - _ONE_DAY)
 
 
 def _find_step_deadline(step: Step, registers: Registers, law: OfficeLaw) -> _Deadline | None:

@@ -17,7 +17,7 @@ from ipchain.trace import DealAnnounced, Event, StepDecided
 Ending = Literal["completed", "failed", "half-done", "open"]
 
 
-class DealSeen(Struct, frozen=True):
+class DealStatus(Struct, frozen=True):
     """The state of one deal.
 
     `steps` has the id, outcome and reason of each step; the last two are empty while it is undecided. `decided_at` is
@@ -52,7 +52,7 @@ class Deals:
         """The first decision of every step, with its moment."""
         return self._decisions
 
-    def seen(self, deal: str) -> DealSeen | None:
+    def seen(self, deal: str) -> DealStatus | None:
         """Return the state of the deal; None if it was not announced."""
         steps = self._deals.get(deal)
         if steps is None:
@@ -69,9 +69,9 @@ class Deals:
                 step_results.append((step, "", ""))
 
         ending = _classify_ending([outcome for _, outcome, _ in step_results])
-        return DealSeen(deal, ending, tuple(step_results), max(decision_times, default=None))
+        return DealStatus(deal, ending, tuple(step_results), max(decision_times, default=None))
 
-    def all(self) -> tuple[DealSeen, ...]:
+    def all(self) -> tuple[DealStatus, ...]:
         """Return the state of every deal, in the order of the scenario file."""
         statuses = map(self.seen, self._deals)
         return tuple(status for status in statuses if status is not None)

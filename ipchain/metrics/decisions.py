@@ -11,7 +11,15 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.metrics.entries import MESSAGES, PAYLOADS, WIRE_BYTES, Traffic, Weight, count_inside, traffic_per
+from ipchain.metrics.entries import (
+    MESSAGES,
+    PAYLOADS,
+    WIRE_BYTES,
+    Traffic,
+    TrafficWeights,
+    bind_traffic_ratio,
+    count_inside,
+)
 from ipchain.metrics.metric import (
     BulkFold,
     MakeRule,
@@ -19,8 +27,8 @@ from ipchain.metrics.metric import (
     SampleFilter,
     ValueAndCount,
     bind_to_fold,
-    chosen,
-    of_samples,
+    compute_sample_statistic,
+    select_sample_values,
 )
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.faults import FAULT_WORDS
@@ -80,7 +88,7 @@ class Decisions(BulkFold):
 
 def proposal_to_first_commit(decisions: Decisions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the microseconds from a proposal until the first office commits it."""
-    return of_samples(stat, chosen(decisions.to_first, sample_filter))
+    return compute_sample_statistic(stat, select_sample_values(decisions.to_first, sample_filter))
 
 
 def proposal_to_last_commit(decisions: Decisions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
@@ -88,7 +96,7 @@ def proposal_to_last_commit(decisions: Decisions, stat: str, sample_filter: Samp
 
     A block that some office never commits is left out.
     """
-    return of_samples(stat, chosen(decisions.to_last, sample_filter))
+    return compute_sample_statistic(stat, select_sample_values(decisions.to_last, sample_filter))
 
 
 class FirstCommits(BulkFold):
@@ -110,13 +118,15 @@ class FirstCommits(BulkFold):
                     self.at.append(now)
 
 
-def per_decision(traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: Weight) -> ValueAndCount:
+def measure_traffic_per_decision(
+    traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: TrafficWeights
+) -> ValueAndCount:
     """Measure the mean number of messages or bytes per decision inside the windows."""
     return traffic.per(commits.at, sample_filter, weight)
 
 
-def per_decision_by_kind(
-    traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: Weight
+def split_traffic_per_decision(
+    traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: TrafficWeights
 ) -> dict[str, Fraction]:
     """Measure the mean traffic per decision for each kind of message, sorted by name."""
     decision_count = sum(count_inside(commits.at, sample_filter.windows))
@@ -133,5 +143,8 @@ WEIGHTS: Final = {
 RULES: Final[Mapping[str, MakeRule]] = {
     "proposal_to_first_commit": bind_to_fold(Decisions, proposal_to_first_commit),
     "proposal_to_last_commit": bind_to_fold(Decisions, proposal_to_last_commit),
-    **{name: traffic_per(FirstCommits, partial(per_decision, weight=weight)) for name, weight in WEIGHTS.items()},
+    **{
+        name: bind_traffic_ratio(FirstCommits, partial(measure_traffic_per_decision, weight=weight))
+        for name, weight in WEIGHTS.items()
+    },
 }

@@ -13,9 +13,9 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.metrics.legal_calendar import legal_calendar
+from ipchain.metrics.legal_calendar import build_legal_calendar
 from ipchain.metrics.metric import BulkFold, Folds, MakeRule, SampleFilter, ValueAndCount, bind_to_fold
-from ipchain.metrics.replayed_registers import WATCHED, replay
+from ipchain.metrics.replayed_registers import REPLAY_EVENT_TYPES, prepare_replay
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import Digest, Height, Micros, OfficeId, RightId
 from ipchain.rights import clauses
@@ -23,24 +23,24 @@ from ipchain.rights.actions import Action, Renew
 from ipchain.rights.calendar import add_term
 from ipchain.rights.items import ROYALTY
 from ipchain.rights.judge import judge
-from ipchain.rights.legal_profile import USUAL_LIMIT
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT
 from ipchain.rights.lifecycle import State
 from ipchain.rights.register import Registers
 from ipchain.rights.ruling import Entered
 from ipchain.rights.view import EntryAt
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import neighbours_of
-from ipchain.scenario.sections.steps import WORDS, Pay, Step
+from ipchain.scenario.parts import build_neighbours
+from ipchain.scenario.sections.steps import STEP_VERBS, Pay, Step
 from ipchain.trace import CalendarJumped, DutyShown, EntryExecuted, Event, Requested, RunEnded
 
 _MAINTENANCE_VERBS: Final = frozenset({"renew", "pay"})
 
 
-class Upkeep(BulkFold):
+class MaintenanceRequests(BulkFold):
     """Collects the renewals and fee payments that maintain a right, and the events needed to replay the ledger."""
 
-    watches: Final[tuple[type[Event], ...]] = (Requested, CalendarJumped, RunEnded, *WATCHED)
+    watches: Final[tuple[type[Event], ...]] = (Requested, CalendarJumped, RunEnded, *REPLAY_EVENT_TYPES)
 
     def __init__(self) -> None:
         self.scenario: Scenario | None = None
@@ -85,10 +85,12 @@ class Upkeep(BulkFold):
             return
 
         profiles = {office.code: office.legal for office in scenario.offices}
-        run = replay(self._records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
+        run = prepare_replay(
+            self._records, profiles, find_latest_start_date(scenario), scenario.courts, build_neighbours(scenario)
+        )
         for _ in run:  # execute all entries
             pass
-        calendar = legal_calendar(scenario.calendar, self._records)
+        calendar = build_legal_calendar(scenario.calendar, self._records)
         last_day = max(calendar.on(self._records[-1][0]), run.registers.today)
 
         for request in failed:
@@ -98,11 +100,11 @@ class Upkeep(BulkFold):
 
             is_pending = (request.office, request.request) not in self._outcomes
             if is_pending and profile.has(clauses.DUTIES) and profile.dated_by.model == "receipt":
-                can_count_until = add_term(received_on, profile.dated_by.at_most or USUAL_LIMIT)
+                can_count_until = add_term(received_on, profile.dated_by.at_most or DEFAULT_RECEIPT_LIMIT)
                 if can_count_until >= last_day:
                     continue
 
-            build_action = WORDS[step.verb].action if step else None
+            build_action = STEP_VERBS[step.verb].action if step else None
             action = build_action(step.act) if step and build_action else Renew(RightId(request.right))
             if not _has_lapsed(run.registers, request, last_day):
                 continue
@@ -145,7 +147,7 @@ def _was_in_time(registers: Registers, office: OfficeId, action: Action, day: da
     return isinstance(judge(action, case), Entered)
 
 
-def lapsed_by_delay(maintenance: Upkeep, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def lapsed_by_delay(maintenance: MaintenanceRequests, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Count the rights that lapsed by delay, among those for which a renewal or a fee was submitted."""
     lapsed = [
         is_lapsed
@@ -161,7 +163,7 @@ def _bind_lapsed_by_delay(folds: Folds) -> Callable[[str, SampleFilter], ValueAn
     # Callers of `measure` may pass something less than a full scenario.
     if not isinstance(scenario, Scenario) or not _has_maintenance(scenario):
         return lambda _stat, _sample_filter: (None, 0)
-    maintenance = folds.of(Upkeep)
+    maintenance = folds.of(MaintenanceRequests)
     maintenance.scenario = scenario
     return partial(lapsed_by_delay, maintenance)
 

@@ -18,17 +18,17 @@ from msgspec import Struct
 
 from ipchain.metrics.metric import (
     BulkFold,
-    Folded,
     Folds,
+    FoldT,
     MakeRule,
     SampleFilter,
     ValueAndCount,
     Window,
     bind_to_fold,
-    length,
-    of_weighted,
-    overlap,
-    statistic,
+    compute_statistic_of_pairs,
+    compute_weighted_statistic,
+    measure_overlap,
+    sum_window_lengths,
 )
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
@@ -39,12 +39,12 @@ from ipchain.trace.packed_messages import PackedMessages, by_office
 
 _MOMENT: Final = itemgetter(0)
 
-Weight = tuple[int, int, int]
+TrafficWeights = tuple[int, int, int]
 """The weights of a message, of each byte of its payload, and of each byte of its frame."""
 
-MESSAGES: Final[Weight] = (1, 0, 0)
-PAYLOADS: Final[Weight] = (0, 1, 0)
-WIRE_BYTES: Final[Weight] = (0, 1, 1)
+MESSAGES: Final[TrafficWeights] = (1, 0, 0)
+PAYLOADS: Final[TrafficWeights] = (0, 1, 0)
+WIRE_BYTES: Final[TrafficWeights] = (0, 1, 1)
 
 
 class Entries(BulkFold):
@@ -114,7 +114,7 @@ class Entries(BulkFold):
         """Return whether the filter's office, or any office, was up for some time inside the windows."""
         offices = self.at if sample_filter.office is None else (sample_filter.office,)
         spans = [span for office in offices for span in self.up_spans(office, sample_filter.end)]
-        return any(overlap(first, last, sample_filter.windows) for first, last in spans)
+        return any(measure_overlap(first, last, sample_filter.windows) for first, last in spans)
 
     def up_spans(self, office: OfficeId, end: Micros) -> list[Window]:
         """Return the periods in which the office was up, in order."""
@@ -149,11 +149,11 @@ def throughput(entries: Entries, stat: str, sample_filter: SampleFilter) -> Valu
     moments = entries.moments(sample_filter.office)
     seconds = sum((last - first) // SECOND for first, last in spans)
     if stat == "mean":
-        return Fraction(sum(count_inside(moments, spans)) * SECOND, length(spans)), max(1, seconds)
+        return Fraction(sum(count_inside(moments, spans)) * SECOND, sum_window_lengths(spans)), max(1, seconds)
 
     busy_seconds = [(count, 1) for span in spans for count in count_per_second(moments, span).values()]
     idle_seconds = seconds - len(busy_seconds)
-    return statistic(stat, [*busy_seconds, (0, idle_seconds)]), seconds
+    return compute_statistic_of_pairs(stat, [*busy_seconds, (0, idle_seconds)]), seconds
 
 
 def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
@@ -176,7 +176,7 @@ def office_lag(entries: Entries, stat: str, sample_filter: SampleFilter) -> Valu
         for more_lags, more_durations in _clip_lags(*entries.lags(office, sample_filter.end), sample_filter.windows):
             lags += more_lags
             durations += more_durations
-    return of_weighted(stat, lags, durations), len(lags)
+    return compute_weighted_statistic(stat, lags, durations), len(lags)
 
 
 def _clip_lags(
@@ -193,11 +193,11 @@ def _clip_lags(
 
     # The first and the last lag of a window may lie partly outside it.
     for index in sorted(edge_indexes):
-        if duration := overlap(moments[index], moments[index + 1], windows):
+        if duration := measure_overlap(moments[index], moments[index + 1], windows):
             yield (lags[index],), (duration,)
 
 
-def longest_lag_us(entries: Entries, office: OfficeId, end: Micros) -> Micros:
+def find_longest_lag_us(entries: Entries, office: OfficeId, end: Micros) -> Micros:
     """Find the longest unbroken time in which the office was behind."""
     moments, lags = entries.lags(office, end)
     longest = since = 0
@@ -313,14 +313,14 @@ class Traffic(BulkFold):
         """Sum the bytes of the MQTT packets that the office sent, or that were sent to it, inside the windows."""
         return sum(self._sum_window(window).at_offices[office] for window in windows)
 
-    def per(self, moments: Sequence[Micros], sample_filter: SampleFilter, weight: Weight) -> ValueAndCount:
+    def per(self, moments: Sequence[Micros], sample_filter: SampleFilter, weight: TrafficWeights) -> ValueAndCount:
         """Divide the traffic by the number of moments inside the windows. None if the run sent or kept no message."""
         count = sum(count_inside(moments, sample_filter.windows))
         if not count or not self._batches:
             return None, 0
         return Fraction(self.sent_by_kind(sample_filter.windows, weight).total(), count), count
 
-    def sent_by_kind(self, windows: Sequence[Window], weight: Weight) -> Counter[str]:
+    def sent_by_kind(self, windows: Sequence[Window], weight: TrafficWeights) -> Counter[str]:
         """Sum the messages or bytes sent inside the windows, for each kind of message."""
         total: Counter[str] = Counter()
         per_message, per_byte, per_frame_byte = weight
@@ -367,23 +367,25 @@ def _sum_by_kind(records: Iterable[tuple[Micros, Event]]) -> list[tuple[str, int
     return [(kind, count, sizes[kind]) for kind, count in copies.items()]
 
 
-def per_final(traffic: Traffic, entries: Entries, sample_filter: SampleFilter, weight: Weight) -> ValueAndCount:
+def measure_traffic_per_entry(
+    traffic: Traffic, entries: Entries, sample_filter: SampleFilter, weight: TrafficWeights
+) -> ValueAndCount:
     """Measure the mean number of messages or bytes per entry that became final inside the windows."""
     return traffic.per(entries.anywhere, sample_filter, weight)
 
 
-def traffic_of(folds: Folds) -> Traffic:
+def get_traffic_fold(folds: Folds) -> Traffic:
     """Return the shared `Traffic` fold, set to the frame size of the scenario."""
     traffic = folds.of(Traffic)
     traffic.more_frame_bytes = folds.scenario.more_frame_bytes if folds.scenario else 0
     return traffic
 
 
-def traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, SampleFilter], ValueAndCount]) -> MakeRule:
+def bind_traffic_ratio(kind: type[FoldT], rule: Callable[[Traffic, FoldT, SampleFilter], ValueAndCount]) -> MakeRule:
     """Build a rule that divides the traffic by what a fold of this kind counts."""
 
     def bind(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
-        traffic = traffic_of(folds)
+        traffic = get_traffic_fold(folds)
         fold = folds.of(kind)
         return lambda _stat, sample_filter: rule(traffic, fold, sample_filter)
 
@@ -394,7 +396,7 @@ RULES: Final[Mapping[str, MakeRule]] = {
     "throughput": bind_to_fold(Entries, throughput),
     "office_lag": bind_to_fold(Entries, office_lag),
     "final_entries": bind_to_fold(Entries, final_entries),
-    "messages_per_final": traffic_per(Entries, partial(per_final, weight=MESSAGES)),
-    "bytes_per_final": traffic_per(Entries, partial(per_final, weight=PAYLOADS)),
-    "wire_bytes_per_final": traffic_per(Entries, partial(per_final, weight=WIRE_BYTES)),
+    "messages_per_final": bind_traffic_ratio(Entries, partial(measure_traffic_per_entry, weight=MESSAGES)),
+    "bytes_per_final": bind_traffic_ratio(Entries, partial(measure_traffic_per_entry, weight=PAYLOADS)),
+    "wire_bytes_per_final": bind_traffic_ratio(Entries, partial(measure_traffic_per_entry, weight=WIRE_BYTES)),
 }

@@ -50,7 +50,7 @@ class Flaws:
                 doubtful_titles -= {(entry.right, party) for party, _, _ in entry.owners}
             owners_by_right[entry.right] = entry.owners
 
-            grantor, grantee = parties_of(step)
+            grantor, grantee = find_grantor_and_grantee(step)
             if not flaw and (step.right, grantor) not in doubtful_titles:
                 continue
             flaws[step.id] = flaw or "title-contested"
@@ -61,7 +61,7 @@ class Flaws:
         return flaws
 
 
-def parties_of(step: Step) -> tuple[str, str]:
+def find_grantor_and_grantee(step: Step) -> tuple[str, str]:
     """Return the grantor and the grantee of an assignment, a licence or a pledge; both empty for any other step."""
     match step.act:
         case Assign(assignor=grantor, assignee=grantee) | License(licensor=grantor, licensee=grantee):

@@ -12,16 +12,16 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.governance.amendment import amended
+from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import KINDS, Constitution, DecisionKind
 from ipchain.governance.errors import GameTooLarge, GovernanceError
-from ipchain.governance.fit import Fit, Remedies, Test, fit_of, smallest_change
+from ipchain.governance.fit import Fit, FollowingTest, Remedies, compute_fit, find_remedies
 from ipchain.governance.motions import KIND_OF
 from ipchain.metrics.packets import Journeys
 from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.following import DEFAULT_TEST
-from ipchain.scenario.sections.ledgers import link_between
+from ipchain.scenario.sections.ledgers import find_link_between
 from ipchain.scenario.sections.steps import Propose
 from ipchain.trace import DecisionEnacted, Event, OnLedger
 
@@ -53,16 +53,16 @@ class Constitutions:
 
         self._enacted.add((event.ledger, decision.motion))
         with suppress(GovernanceError):  # only on a ledger that has forked, which its own checkers report
-            self.of[event.ledger] = amended(self.of[event.ledger], self.contents[decision.motion])
+            self.of[event.ledger] = amend_constitution(self.of[event.ledger], self.contents[decision.motion])
 
 
-def tests_of(scenario: Scenario, sender: str, receiver: str) -> dict[DecisionKind, Test]:
+def find_following_tests(scenario: Scenario, sender: str, receiver: str) -> dict[DecisionKind, FollowingTest]:
     """Return the kinds of decision that the receiver follows from the sender, each with the test it must pass."""
-    link = link_between(scenario.links, sender, receiver)
-    return dict(link.followed_by(receiver)) if link else {}
+    link = find_link_between(scenario.links, sender, receiver)
+    return dict(link.list_followed_decisions(receiver)) if link else {}
 
 
-class Cell(Struct, frozen=True):
+class FitCell(Struct, frozen=True):
     """The fit for one ordered pair of ledgers and one kind of decision.
 
     Without a `test` the receiver does not follow, and the fits are what its own quota would give. A fit is None if
@@ -73,7 +73,7 @@ class Cell(Struct, frozen=True):
     kind: DecisionKind
     sender: str
     receiver: str
-    test: Test | None
+    test: FollowingTest | None
     at_start: Fit | None
     at_end: Fit | None
     remedies: Remedies | None
@@ -81,7 +81,7 @@ class Cell(Struct, frozen=True):
     followed: int
 
 
-def matrix(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> Iterator[Cell]:
+def build_fit_matrix(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> Iterator[FitCell]:
     """Yield a cell for every pair of consortia and each kind of decision that any ledger follows or was sent."""
     initial = Constitutions(scenario)
     final = Constitutions(scenario, records)
@@ -100,16 +100,18 @@ def matrix(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> Itera
         if kind not in used_kinds:
             continue
         for sender, receiver in permutations(ledger_names, 2):
-            test = tests_of(scenario, sender, receiver).get(kind)
+            test = find_following_tests(scenario, sender, receiver).get(kind)
             fit_at_start = _try_compute_fit(initial.of[sender], initial.of[receiver], kind, test)
             fit_at_end = _try_compute_fit(final.of[sender], final.of[receiver], kind, test)
             remedies = None
             if test:
                 with suppress(GameTooLarge):
-                    remedies = smallest_change(final.of[sender], final.of[receiver], kind, test)
+                    remedies = find_remedies(final.of[sender], final.of[receiver], kind, test)
             followed = counts[kind, sender, receiver, True]
             refused = counts[kind, sender, receiver, False]
-            yield Cell(kind, sender, receiver, test, fit_at_start, fit_at_end, remedies, followed + refused, followed)
+            yield FitCell(
+                kind, sender, receiver, test, fit_at_start, fit_at_end, remedies, followed + refused, followed
+            )
 
 
 def _collect_answers(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> dict[tuple[str, str, str], bool]:
@@ -118,14 +120,16 @@ def _collect_answers(scenario: Scenario, records: Sequence[tuple[Micros, Event]]
     answers: dict[tuple[str, str, str], bool] = {}
     for journey in Journeys(records):
         if journey.sent.kind == "decision" and journey.taken_at is not None:
-            receiver = links[journey.sent.link].peer_of(journey.sender)
+            receiver = links[journey.sent.link].get_peer(journey.sender)
             key = (journey.sent.right, journey.sender, receiver)  # `right` names the motion here
             answers[key] = answers.get(key, False) or journey.has_effect
     return answers
 
 
-def _try_compute_fit(sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test | None) -> Fit | None:
+def _try_compute_fit(
+    sender: Constitution, receiver: Constitution, kind: DecisionKind, test: FollowingTest | None
+) -> Fit | None:
     try:
-        return fit_of(sender, receiver, kind, test or DEFAULT_TEST)
+        return compute_fit(sender, receiver, kind, test or DEFAULT_TEST)
     except GameTooLarge:
         return None

@@ -19,9 +19,9 @@ from ipchain.metrics.metric import (
     Sample,
     SampleFilter,
     ValueAndCount,
-    chosen,
-    measured,
-    of_samples,
+    build_measurement,
+    compute_sample_statistic,
+    select_sample_values,
 )
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
@@ -29,7 +29,7 @@ from ipchain.scenario.sections.metric_words import REGISTRY_METRICS
 from ipchain.trace import Event, HolderNamed, KeyChanged, MembersBelieved, MembersListed, OnLedger, RunEnded
 
 
-class Pairs(Struct, frozen=True):
+class LinkagePairs(Struct, frozen=True):
     """Counts of pairs of records: `joined` under one identifier, of one `true` holder, and both (`right`)."""
 
     joined: int
@@ -47,10 +47,10 @@ class Pairs(Struct, frozen=True):
         return Fraction(self.right, self.true) if self.true else None
 
 
-def pairs_of(records: Iterable[tuple[Hashable, Hashable]]) -> Pairs:
+def count_linkage_pairs(records: Iterable[tuple[Hashable, Hashable]]) -> LinkagePairs:
     """Count the pairs in linear time, from the identifier and the true holder of each record."""
     labels = list(records)
-    return Pairs(
+    return LinkagePairs(
         joined=_count_equal_pairs(identifier for identifier, _ in labels),
         true=_count_equal_pairs(holder for _, holder in labels),
         right=_count_equal_pairs(labels),
@@ -128,7 +128,7 @@ class Identities:
                 self._key_ended_at[ledger, old_key] = now
                 self._keys_ended_by_block.setdefault((ledger, ledger_event.height), []).append(ledger_event)
         elif type(ledger_event) is MembersListed:
-            receiver = self._links[ledger_event.link].peer_of(ledger)
+            receiver = self._links[ledger_event.link].get_peer(ledger)
             handover = (ledger_event.link, receiver, ledger_event.epoch)
             for key_change in self._keys_ended_by_block.get((ledger, ledger_event.height), ()):
                 if key_change.owner in ledger_event.members:
@@ -162,10 +162,10 @@ class Identities:
         return Revocation(office, revoked_at, for_entries, for_proofs)
 
     @property
-    def pairs(self) -> Pairs:
+    def pairs(self) -> LinkagePairs:
         """How the registry's current identifiers compare with the ground truth."""
         enrolments = self.named.get(self._scenario.registry, {}).values()
-        return pairs_of((enrolment.holder, enrolment.party) for enrolment in enrolments)
+        return count_linkage_pairs((enrolment.holder, enrolment.party) for enrolment in enrolments)
 
     def figure(self, metric: str, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         """Compute a statistic of one metric of the registry.
@@ -179,7 +179,7 @@ class Identities:
                 if took_us is None:
                     took_us = sample_filter.end - revocation.at
                 samples.append(Sample(revocation.at, revocation.at + took_us, took_us, office=revocation.office))
-            return of_samples(stat, chosen(samples, sample_filter))
+            return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
         pairs = self.pairs
         if metric == "holder_precision":
@@ -198,6 +198,6 @@ def measure_registry(scenario: Scenario, records: Iterable[tuple[Micros, Event]]
     fold = Identities(scenario, records)
     sample_filter = SampleFilter(((scenario.warm_up_us, fold.end + 1),), fold.end)
     return tuple(
-        measured(metric, partial(fold.figure, name, sample_filter=sample_filter), {})
+        build_measurement(metric, partial(fold.figure, name, sample_filter=sample_filter), {})
         for name, metric in REGISTRY_METRICS.items()
     )

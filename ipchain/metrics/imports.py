@@ -7,7 +7,14 @@ from typing import Final
 from msgspec import Struct, field
 
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.metrics.metric import BulkFold, MakeRule, SampleFilter, ValueAndCount, bind_to_fold, of_samples
+from ipchain.metrics.metric import (
+    BulkFold,
+    MakeRule,
+    SampleFilter,
+    ValueAndCount,
+    bind_to_fold,
+    compute_sample_statistic,
+)
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, ImportBegan, OfficeStarted
@@ -88,7 +95,7 @@ def catch_up_time(imports: Imports, stat: str, sample_filter: SampleFilter) -> V
     durations_us = [progress.catch_up_us for progress in _select_imports(imports, sample_filter)]
     if None in durations_us:
         return None, 0
-    return of_samples(stat, [duration_us or 0 for duration_us in durations_us])
+    return compute_sample_statistic(stat, [duration_us or 0 for duration_us in durations_us])
 
 
 def refused_records(imports: Imports, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:

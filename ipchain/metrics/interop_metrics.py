@@ -10,10 +10,10 @@ from operator import attrgetter
 from statistics import mean
 from typing import Final
 
-from ipchain.interop.layers import Layer, Passed, score
-from ipchain.interop.office_pairs import Pair
-from ipchain.interop.round_trip import Trip, together
-from ipchain.metrics.deadlines import survival
+from ipchain.interop.layers import Layer, LayerCounts, compute_interoperability_score
+from ipchain.interop.office_pairs import OfficePair
+from ipchain.interop.round_trip import RoundTrip, sum_round_trips
+from ipchain.metrics.deadlines import count_survival
 from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.metric import Folds, MakeRule, SampleFilter, ValueAndCount
 from ipchain.names import Micros, OfficeId
@@ -48,8 +48,8 @@ def find_requested(scenario: Scenario, compared: Iterable[str] = ()) -> frozense
     return frozenset((*in_limits, *in_questions, *compared)).intersection(RULES)
 
 
-def _sum_round_trips(measures: Interoperability, office: OfficeId | None) -> Trip:
-    return together(trip for (home, _), trip in measures.losses.items() if office in {None, home})
+def _sum_round_trips(measures: Interoperability, office: OfficeId | None) -> RoundTrip:
+    return sum_round_trips(trip for (home, _), trip in measures.losses.items() if office in {None, home})
 
 
 def _measure_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
@@ -62,24 +62,24 @@ def _measure_certain_round_trip_loss(measures: Interoperability, _stat: str, off
     return trip.least, trip.fields
 
 
-def _get_pass_rates(measures: Interoperability, office: OfficeId | None) -> tuple[Passed, ...]:
+def _get_pass_rates(measures: Interoperability, office: OfficeId | None) -> tuple[LayerCounts, ...]:
     return measures.layers.rates if office is None else measures.layers.by_office[office]
 
 
-def _pass_rate(layer: Layer, measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
+def _measure_pass_rate(layer: Layer, measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     counts = next(counts for counts in _get_pass_rates(measures, office) if counts.layer is layer)
     return counts.rate, counts.reached
 
 
 def _measure_strict_score(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     rates = _get_pass_rates(measures, office)
-    strict = score(rates).strict
+    strict = compute_interoperability_score(rates).strict
     return _NOT_MEASURED if strict is None else (strict, rates[0].reached)
 
 
 def _measure_weakest_link(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     rates = _get_pass_rates(measures, office)
-    weakest = score(rates).weakest
+    weakest = compute_interoperability_score(rates).weakest
     return _NOT_MEASURED if weakest is None else (weakest, rates[0].reached)
 
 
@@ -100,12 +100,12 @@ def _measure_staleness(measures: Interoperability, _stat: str, office: OfficeId 
 
 
 def _measure_deadlines_met(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
-    claims = survival(measures.claims)
+    claims = count_survival(measures.claims)
     return claims.share, claims.without
 
 
 def _measure_over_pairs(
-    value_of: Callable[[Pair], Fraction | None], measures: Interoperability, stat: str, _office: OfficeId | None
+    value_of: Callable[[OfficePair], Fraction | None], measures: Interoperability, stat: str, _office: OfficeId | None
 ) -> ValueAndCount:
     """Take a statistic over the ordered pairs of offices for which the value is defined."""
     values = [value for value in map(value_of, measures.pairs) if value is not None]
@@ -132,7 +132,7 @@ def _bind(rule: Rule, folds: Folds) -> Callable[[str, SampleFilter], ValueAndCou
 _RULES: Final[Mapping[str, Rule]] = {
     "round_trip_loss": _measure_round_trip_loss,
     "certain_round_trip_loss": _measure_certain_round_trip_loss,
-    **{f"{layer.value}_pass_rate": partial(_pass_rate, layer) for layer in Layer},
+    **{f"{layer.value}_pass_rate": partial(_measure_pass_rate, layer) for layer in Layer},
     "strict_score": _measure_strict_score,
     "weakest_link": _measure_weakest_link,
     "divergence": _measure_divergence,

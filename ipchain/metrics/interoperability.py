@@ -15,23 +15,30 @@ from functools import cached_property
 
 from msgspec import Struct
 
-from ipchain.interop.layers import Handed, Layer, Passed, Score, pass_rates, score
-from ipchain.interop.office_pairs import Pair, all_pairs, nameless, partner
-from ipchain.interop.record_shapes import Shape, shapes
-from ipchain.interop.record_shapes import shape_of as shape_of  # noqa: PLC0414 - released here
-from ipchain.interop.round_trip import Trip, there_and_back, together
+from ipchain.interop.layers import (
+    ExchangeOutcome,
+    InteroperabilityScore,
+    Layer,
+    compute_interoperability_score,
+    count_passes_by_layer,
+)
+from ipchain.interop.layers import LayerCounts as Passed
+from ipchain.interop.office_pairs import OfficePair, anonymise_partner, build_partner, measure_all_pairs
+from ipchain.interop.record_shapes import Shape, count_record_shapes
+from ipchain.interop.record_shapes import get_record_shape as get_record_shape  # noqa: PLC0414 - released here
+from ipchain.interop.round_trip import RoundTrip, measure_round_trip, sum_round_trips
 from ipchain.interop.status import Conflict, group_by_meaning
-from ipchain.metrics.crossings import Crossing, Deliveries, crossings, deliveries
-from ipchain.metrics.deadlines import Claim, claims_of, keep_for_claims
-from ipchain.metrics.legal_calendar import legal_calendar
-from ipchain.metrics.replayed_registers import replay
-from ipchain.metrics.replicas import Divergence, Staleness, divergence, staleness
+from ipchain.metrics.crossings import Crossing, Deliveries, count_deliveries, crossings
+from ipchain.metrics.deadlines import Claim, find_claims, keep_entries_for_claims
+from ipchain.metrics.legal_calendar import build_legal_calendar
+from ipchain.metrics.replayed_registers import prepare_replay
+from ipchain.metrics.replicas import Divergence, Staleness, measure_divergence, measure_staleness
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.data.standards import Standards, load_standards
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import neighbours_of
+from ipchain.scenario.parts import build_neighbours
 from ipchain.trace import Event, Sent
 
 Route = tuple[OfficeId, OfficeId]
@@ -40,34 +47,37 @@ Route = tuple[OfficeId, OfficeId]
 
 def losses(
     on_record: Mapping[Shape, int], profiles: Mapping[OfficeId, LegalProfile], standards: Standards
-) -> Mapping[Route, Trip]:
+) -> Mapping[Route, RoundTrip]:
     """Measure the data that records lose on a round trip between two offices. Routes without a record are left out.
 
     Records of the same shape lose the same data, and so do offices with the same law, so each such trip is made once.
     """
     kinds = dict.fromkeys(shape.kind for shape in on_record)
     sides = {
-        office: {kind: nameless(partner(profile, kind, standards.model, standards.table)).side for kind in kinds}
+        office: {
+            kind: anonymise_partner(build_partner(profile, kind, standards.model, standards.table)).side
+            for kind in kinds
+        }
         for office, profile in profiles.items()
     }
     all_sides = list(sides.values())
     first_equal_index = {office: all_sides.index(office_sides) for office, office_sides in sides.items()}
 
-    trips: dict[Route, Trip] = {}
+    trips: dict[Route, RoundTrip] = {}
     for home in profiles:
         records = [(shape.record(), count) for shape, count in on_record.items() if shape.office == home]
         if not records:
             continue
-        trip_cache: dict[int, Trip] = {}
+        trip_cache: dict[int, RoundTrip] = {}
         for via in profiles:
             if via == home:
                 continue
             cache_key = first_equal_index[via]
             if cache_key not in trip_cache:
-                trip_cache[cache_key] = together(
-                    there_and_back(record, sides[home][record.kind], standards.model, sides[via][record.kind]).times(
-                        count
-                    )
+                trip_cache[cache_key] = sum_round_trips(
+                    measure_round_trip(
+                        record, sides[home][record.kind], standards.model, sides[via][record.kind]
+                    ).times(count)
                     for record, count in records
                 )
             trips[home, via] = trip_cache[cache_key]
@@ -88,14 +98,14 @@ class LayerCounts(Struct, frozen=True):
     stops: Mapping[tuple[Layer, str], int]
 
     @property
-    def score(self) -> Score:
+    def score(self) -> InteroperabilityScore:
         """The strict score and the weakest link."""
-        return score(self.rates)
+        return compute_interoperability_score(self.rates)
 
 
 def count_layers(exchanges: Sequence[Crossing], offices: Iterable[OfficeId]) -> LayerCounts:
     """Count what reached and passed each layer, in all and at each of these offices."""
-    received: defaultdict[OfficeId, list[Handed]] = defaultdict(list)
+    received: defaultdict[OfficeId, list[ExchangeOutcome]] = defaultdict(list)
     for exchange in exchanges:
         received[exchange.receiver].append(exchange.handed)
 
@@ -109,8 +119,8 @@ def count_layers(exchanges: Sequence[Crossing], offices: Iterable[OfficeId]) -> 
     return LayerCounts(
         exchanges=len(exchanges),
         through=sum(count for (stopped_at, _), count in outcomes.items() if stopped_at is None),
-        rates=pass_rates([exchange.handed for exchange in exchanges]),
-        by_office={office: pass_rates(received[office]) for office in offices},
+        rates=count_passes_by_layer([exchange.handed for exchange in exchanges]),
+        by_office={office: count_passes_by_layer(received[office]) for office in offices},
         stops=stops,
     )
 
@@ -142,13 +152,13 @@ class Interoperability:
     @cached_property
     def deliveries(self) -> Deliveries:
         """The messages that were sent, lost and refused."""
-        return deliveries(self._records)
+        return count_deliveries(self._records)
 
     @cached_property
-    def pairs(self) -> tuple[Pair, ...]:
+    def pairs(self) -> tuple[OfficePair, ...]:
         """The ordered pairs of the run's offices, as trade mark registers."""
         standards = load_standards()
-        return all_pairs(tuple(self._profiles.values()), standards.model, standards.table)
+        return measure_all_pairs(tuple(self._profiles.values()), standards.model, standards.table)
 
     @cached_property
     def synonyms(self) -> tuple[Conflict, ...]:
@@ -158,12 +168,12 @@ class Interoperability:
     @cached_property
     def divergence(self) -> Divergence:
         """The rights on which the offices' replicas differed for too long."""
-        return divergence(self._events, self.offices)
+        return measure_divergence(self._events, self.offices)
 
     @cached_property
     def staleness(self) -> Staleness:
         """The age of what each office has from the others."""
-        return staleness(self._events, self.offices)
+        return measure_staleness(self._events, self.offices)
 
     @property
     def claims(self) -> tuple[Claim, ...]:
@@ -176,7 +186,7 @@ class Interoperability:
         return sum(self._shapes.values())
 
     @cached_property
-    def losses(self) -> Mapping[Route, Trip]:
+    def losses(self) -> Mapping[Route, RoundTrip]:
         """What the run's own records lose on each route."""
         return losses(self._shapes, self._profiles, load_standards())
 
@@ -193,13 +203,15 @@ class Interoperability:
         """The claims, and the records at the end. One replay gives both."""
         scenario = self._scenario
         events = self._events
-        calendar = legal_calendar(scenario.calendar, events)
-        run = replay(events, self._profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
+        calendar = build_legal_calendar(scenario.calendar, events)
+        run = prepare_replay(
+            events, self._profiles, find_latest_start_date(scenario), scenario.courts, build_neighbours(scenario)
+        )
         if self._on_record is not None:
-            keep_for_claims(run, scenario.steps)
-        claims = claims_of(run, events, scenario.steps, calendar, self._profiles)
+            keep_entries_for_claims(run, scenario.steps)
+        claims = find_claims(run, events, scenario.steps, calendar, self._profiles)
 
         if self._on_record is not None:
             return claims, self._on_record
         last_day = calendar.on(events[-1][0] if events else 0)
-        return claims, shapes(run.registers, self.offices, last_day)
+        return claims, count_record_shapes(run.registers, self.offices, last_day)

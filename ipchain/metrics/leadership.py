@@ -12,7 +12,15 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.metrics.entries import count_inside
-from ipchain.metrics.metric import MakeRule, SampleFilter, ValueAndCount, Window, bind_to_fold, overlap, statistic
+from ipchain.metrics.metric import (
+    MakeRule,
+    SampleFilter,
+    ValueAndCount,
+    Window,
+    bind_to_fold,
+    compute_statistic_of_pairs,
+    measure_overlap,
+)
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import (
     TURN_OVER,
@@ -29,7 +37,7 @@ from ipchain.trace import (
 from ipchain.trace.events import ROUNDS_RESTART
 
 
-class Reign(Struct):
+class LeaderTenure(Struct):
     """One office led one round from `since` to `until`, which is None while it still leads.
 
     `is_over` is set if the tenure ended by regular rotation, and `follows` if it began right after such an end.
@@ -67,11 +75,11 @@ class Leadership:
     )
 
     def __init__(self) -> None:
-        self.reigns: list[Reign] = []
+        self.reigns: list[LeaderTenure] = []
         self.elected_at: list[Micros] = []
         self._highest_round: int | None = None
         self._refoundings: set[str] = set()
-        self._paused_tenure: Reign | None = None
+        self._paused_tenure: LeaderTenure | None = None
         self._rounds_restart = False
         self._rotation_rounds: dict[OfficeId, int] = {}
         """The last round that each office entered by regular rotation."""
@@ -91,7 +99,7 @@ class Leadership:
                 self._rotation_rounds[event.office] = event.round
         elif isinstance(event, OfficeResumed):
             if self._paused_tenure is not None and self._paused_tenure.office == event.office:
-                self.reigns.append(Reign(event.office, self._paused_tenure.round, now))
+                self.reigns.append(LeaderTenure(event.office, self._paused_tenure.round, now))
                 self._paused_tenure = None
         elif isinstance(event, SteppedDown | OfficePaused | OfficeStopped | OfficeHalted):
             if last_tenure is None or last_tenure.office != event.office:
@@ -126,7 +134,7 @@ class Leadership:
 
         is_routine = self._rotation_rounds.get(event.office) == event.round
         follows = is_routine and bool(self.reigns) and self.reigns[-1].is_over
-        self.reigns.append(Reign(event.office, event.round, now, follows=follows))
+        self.reigns.append(LeaderTenure(event.office, event.round, now, follows=follows))
         if not is_routine:
             self.elected_at.append(now)
 
@@ -150,11 +158,11 @@ def time_without_leader(leadership: Leadership, stat: str, sample_filter: Sample
     spans = sample_filter.spans
     if not spans:
         return None, 0
-    overlaps_us = (overlap(first, last, spans) for first, last in leadership.vacancies(sample_filter.end))
+    overlaps_us = (measure_overlap(first, last, spans) for first, last in leadership.vacancies(sample_filter.end))
     durations_us = [duration_us for duration_us in overlaps_us if duration_us]
     if not durations_us:
         return Fraction(0), 1
-    return statistic(stat, [(duration_us, 1) for duration_us in durations_us]), len(durations_us)
+    return compute_statistic_of_pairs(stat, [(duration_us, 1) for duration_us in durations_us]), len(durations_us)
 
 
 RULES: Final[Mapping[str, MakeRule]] = {

@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from msgspec import Struct
 
 from ipchain.names import DAY, Height, Micros
-from ipchain.rights.calendar import LAST_DAY, is_ordinal, latest_day
+from ipchain.rights.calendar import LAST_DAY, compute_latest_legal_date, is_ordinal
 from ipchain.trace import BlockCommitted, CalendarJumped, Event
 
 
@@ -27,7 +27,7 @@ class EntryDates:
     def observe(self, event: Event) -> None:
         """Note a block. The trace has it before its entries."""
         if type(event) is BlockCommitted and self._start is not None:
-            self._latest.setdefault(event.height, latest_day(self._start, event.ledger_time))
+            self._latest.setdefault(event.height, compute_latest_legal_date(self._start, event.ledger_time))
 
     def latest(self, height: Height) -> int:
         """Return the latest date that an entry at this height can have, as an ordinal."""
@@ -55,7 +55,7 @@ class LegalCalendar(Struct, frozen=True):
         return day + timedelta(days=elapsed_days)
 
 
-def legal_calendar(start: date, records: Iterable[tuple[Micros, Event]]) -> LegalCalendar:
+def build_legal_calendar(start: date, records: Iterable[tuple[Micros, Event]]) -> LegalCalendar:
     """Build the calendar of a run that began on this date."""
     jumps = ((now, date.fromisoformat(event.to)) for now, event in records if type(event) is CalendarJumped)
     return LegalCalendar(((0, start), *jumps))

@@ -16,11 +16,11 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
-from ipchain.rights.acts import kind_of
+from ipchain.rights.acts import get_act_kind
 from ipchain.trace import EffectShown, EntryExecuted, Event, Requested
 
 
-class ShownEffect(Struct, frozen=True):
+class ReportedEffect(Struct, frozen=True):
     """One office's report (`shown`) on the effect of one act, with the gap if it has effect.
 
     `gap_days` >= 0 is in days of the legal calendar; None without effect. `held_after_us` is the run time from when
@@ -65,10 +65,10 @@ class LegalEffects:
     def observe(self, now: Micros, event: Event) -> None:
         """Process one event."""
         if type(event) is EntryExecuted:
-            if kind_of(event.verb).has_legal_effect:
+            if get_act_kind(event.verb).has_legal_effect:
                 self._executed_at.setdefault((event.office, event.reference), now)
         elif type(event) is Requested:
-            if kind_of(event.verb).has_legal_effect:
+            if get_act_kind(event.verb).has_legal_effect:
                 self._due_at.setdefault(event.request, event.due)
         elif type(event) is EffectShown:
             self._reports.setdefault(event.act, {}).setdefault(event.office, event)
@@ -77,7 +77,7 @@ class LegalEffects:
         """List the acts that any office reported, in order of due time."""
         return tuple(sorted(self._reports, key=lambda act: (self._due_at.get(act, 0), act)))
 
-    def of(self, act: str) -> tuple[ShownEffect, ...]:
+    def of(self, act: str) -> tuple[ReportedEffect, ...]:
         """List the offices' reports on the act, in the order of their codes."""
         return tuple(self._add_gap(report) for report in self._list_reports(act))
 
@@ -96,7 +96,7 @@ class LegalEffects:
     def _list_reports(self, act: str) -> list[EffectShown]:
         return sorted(self._reports.get(act, {}).values(), key=lambda report: report.office)
 
-    def _add_gap(self, report: EffectShown) -> ShownEffect:
+    def _add_gap(self, report: EffectShown) -> ReportedEffect:
         gap_days = None
         if report.since:
             gap_days = (date.fromisoformat(report.since) - date.fromisoformat(report.contract_on)).days
@@ -104,10 +104,10 @@ class LegalEffects:
         due_at = self._due_at.get(report.act)
         executed_at = self._executed_at.get((report.office, report.act))
         held_after_us = None if due_at is None or executed_at is None else executed_at - due_at
-        return ShownEffect(report, gap_days, held_after_us)
+        return ReportedEffect(report, gap_days, held_after_us)
 
 
-def legal_effects(records: Iterable[tuple[Micros, Event]]) -> LegalEffects:
+def collect_legal_effects(records: Iterable[tuple[Micros, Event]]) -> LegalEffects:
     """Collect the legal effects from the trace of a finished run."""
     fold = LegalEffects()
     for now, event in records:

@@ -20,10 +20,10 @@ from ipchain.metrics.legal_calendar import EntryDates
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.actions import IMPORT, Holding, Import, License
 from ipchain.rights.calendar import add_term, spans_overlap
-from ipchain.rights.entry_reader import read
+from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.legal_profile import Term
 from ipchain.rights.licences import goods_overlap
-from ipchain.rights.recorded_dealings import held_licence_name
+from ipchain.rights.recorded_dealings import format_imported_licence_reference
 from ipchain.trace import EffectShown, EntryExecuted, Event
 
 _CONFLICT_REASON: Final = "exclusive-conflict"
@@ -58,7 +58,7 @@ class LicenceConflicts(Struct, frozen=True):
     false_rejections: tuple[str, ...]
 
 
-def licence_conflicts(records: Sequence[tuple[Micros, Event]], start: date | None = None) -> LicenceConflicts:
+def find_licence_conflicts(records: Sequence[tuple[Micros, Event]], start: date | None = None) -> LicenceConflicts:
     """Find the licence conflicts of a finished run. `start` is `OfficeConfig.start`."""
     dates = EntryDates(start)
     requests: dict[tuple[Height, int], Asked] = {}  # by position on the ledger
@@ -103,7 +103,7 @@ def licence_conflicts(records: Sequence[tuple[Micros, Event]], start: date | Non
 
 def _parse_entry(event: EntryExecuted) -> tuple[int, License | Import | None]:
     """Return the entry's legal date, and its action if that can contain a licence."""
-    reading = read(SignedTransaction(event.body, event.signature))
+    reading = parse_entry(SignedTransaction(event.body, event.signature))
     action = reading.action if isinstance(reading.action, License | Import) else None
     return reading.legal_date, action
 
@@ -117,7 +117,7 @@ def _list_imported_licences(office: OfficeId, holding: Holding) -> Iterator[Aske
         )
         begins = date.fromordinal(licence.begins_on or 1)
         until = date.fromordinal(licence.until) if licence.until else None
-        yield Asked(held_licence_name(holding.right, number), office, action, begins, until, "")
+        yield Asked(format_imported_licence_reference(holding.right, number), office, action, begins, until, "")
 
 
 def _build_request(event: EntryExecuted, action: License, day: date) -> Asked:

@@ -22,7 +22,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import Metric
 from ipchain.structs import replaceable
 from ipchain.trace import Event
-from ipchain.trace.journal import Reader, one_by_one, show_in_turn
+from ipchain.trace.journal import Reader, build_dispatching_reader, feed_readers
 
 Window = tuple[Micros, Micros]
 """A half-open period of a run: from, until."""
@@ -58,7 +58,7 @@ class SampleFilter(Struct, frozen=True):
 PERCENTILES: Final[Mapping[str, int]] = {"median": 50, "p50": 50, "p90": 90, "p95": 95, "p99": 99}
 """The statistics that are percentiles, with their rank in per cent."""
 
-P99_NEEDS: Final = 1_000
+MIN_SAMPLES_FOR_P99: Final = 1_000
 """The minimum number of samples for a 99th percentile. Source: docs/results.md."""
 
 
@@ -85,7 +85,9 @@ class Measurement:
         return next(iter(self.stats.values()), None)
 
 
-def measured(metric: Metric, compute: Callable[[str], ValueAndCount], detail: Mapping[str, Fraction]) -> Measurement:
+def build_measurement(
+    metric: Metric, compute: Callable[[str], ValueAndCount], detail: Mapping[str, Fraction]
+) -> Measurement:
     """Take every statistic of a metric."""
     results = {stat: compute(stat) for stat in metric.stats}
     stats = {stat: value for stat, (value, _) in results.items() if value is not None}
@@ -104,12 +106,12 @@ class Sample(Struct, frozen=True, gc=False):
     office: OfficeId | None = None
 
 
-def statistic(stat: str, values: Sequence[tuple[int, int]]) -> Fraction | None:
-    """Compute a weighted statistic from pairs of a value and its weight. See `of_weighted`."""
-    return of_weighted(stat, [value for value, _ in values], [weight for _, weight in values])
+def compute_statistic_of_pairs(stat: str, values: Sequence[tuple[int, int]]) -> Fraction | None:
+    """Compute a weighted statistic from pairs of a value and its weight. See `compute_weighted_statistic`."""
+    return compute_weighted_statistic(stat, [value for value, _ in values], [weight for _, weight in values])
 
 
-def of_weighted(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fraction | None:
+def compute_weighted_statistic(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fraction | None:
     """Compute a statistic of values with weights, such as their durations; None if the total weight is 0.
 
     Percentiles follow the nearest-rank rule: the smallest value such that the values up to it have at least that
@@ -135,10 +137,10 @@ def of_weighted(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fra
     return Fraction(percentile)
 
 
-def of_samples(stat: str, values: Sequence[int]) -> ValueAndCount:
+def compute_sample_statistic(stat: str, values: Sequence[int]) -> ValueAndCount:
     """Compute a statistic of equally weighted values, and count them. A 99th percentile needs 1,000 values."""
     count = len(values)
-    if not count or (stat == "p99" and count < P99_NEEDS):
+    if not count or (stat == "p99" and count < MIN_SAMPLES_FOR_P99):
         return None, count
     if stat == "mean":
         return Fraction(sum(values), count), count
@@ -158,7 +160,7 @@ def _compute_nearest_rank(stat: str, total: int) -> int:
     return -(-PERCENTILES[stat] * total // 100)
 
 
-def chosen(samples: Sequence[Sample], sample_filter: SampleFilter) -> list[int]:
+def select_sample_values(samples: Sequence[Sample], sample_filter: SampleFilter) -> list[int]:
     """Return the values of the samples that began inside the windows and pass the rest of the filter."""
     if sample_filter.verb is not None:
         samples = [sample for sample in samples if sample.verb == sample_filter.verb]
@@ -172,12 +174,12 @@ def chosen(samples: Sequence[Sample], sample_filter: SampleFilter) -> list[int]:
     ]
 
 
-def length(windows: Sequence[Window]) -> Micros:
+def sum_window_lengths(windows: Sequence[Window]) -> Micros:
     """Return the total length of the windows."""
     return sum(last - first for first, last in windows)
 
 
-def overlap(first: Micros, last: Micros, windows: Sequence[Window]) -> Micros:
+def measure_overlap(first: Micros, last: Micros, windows: Sequence[Window]) -> Micros:
     """Return how much of the span from `first` until `last` lies inside the windows."""
     return sum(max(0, min(last, end) - max(first, begin)) for begin, end in windows)
 
@@ -209,14 +211,14 @@ class BulkFold(ABC):
         self.read(((now, event),))
 
 
-def reader_of(fold: Fold) -> Reader:
+def build_fold_reader(fold: Fold) -> Reader:
     """Build the reader through which the fold reads a finished run."""
     if isinstance(fold, BulkFold):
         return fold.watches, fold.read
-    return one_by_one(dict.fromkeys(fold.watches, fold.observe))
+    return build_dispatching_reader(dict.fromkeys(fold.watches, fold.observe))
 
 
-Folded = TypeVar("Folded", bound=Fold)
+FoldT = TypeVar("FoldT", bound=Fold)
 
 
 class Folds:
@@ -235,7 +237,7 @@ class Folds:
     def __iter__(self) -> Iterator[Fold]:
         return iter(self._by_kind.values())
 
-    def of(self, kind: type[Folded]) -> Folded:
+    def of(self, kind: type[FoldT]) -> FoldT:
         """Return the fold of this kind, creating it if necessary."""
         existing = self._by_kind.get(kind)
         if isinstance(existing, kind):
@@ -248,9 +250,9 @@ class Folds:
         """Feed the finished run to the folds that have not read it yet, and in the same pass to the `more` readers."""
         empty_folds = self._empty
         self._empty = []
-        show_in_turn(records, [*more, *map(reader_of, empty_folds)])
+        feed_readers(records, [*more, *map(build_fold_reader, empty_folds)])
 
-    def filled(self, kind: type[Folded], records: Iterable[tuple[Micros, Event]]) -> Folded:
+    def filled(self, kind: type[FoldT], records: Iterable[tuple[Micros, Event]]) -> FoldT:
         """Return the fold of this kind, after it has read the finished run."""
         fold = self.of(kind)
         self.show(records)
@@ -261,7 +263,7 @@ MakeRule = Callable[[Folds], Callable[[str, SampleFilter], ValueAndCount]]
 """Binds the rule of a metric to folds that other metrics may share."""
 
 
-def bind_to_fold(kind: type[Folded], rule: Callable[[Folded, str, SampleFilter], ValueAndCount]) -> MakeRule:
+def bind_to_fold(kind: type[FoldT], rule: Callable[[FoldT, str, SampleFilter], ValueAndCount]) -> MakeRule:
     """Bind a rule to the fold of this kind."""
     return lambda folds: partial(rule, folds.of(kind))
 

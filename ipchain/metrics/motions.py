@@ -15,7 +15,15 @@ from typing import Final
 
 from msgspec import Struct, field
 
-from ipchain.metrics.metric import MakeRule, Sample, SampleFilter, ValueAndCount, bind_to_fold, chosen, of_samples
+from ipchain.metrics.metric import (
+    MakeRule,
+    Sample,
+    SampleFilter,
+    ValueAndCount,
+    bind_to_fold,
+    compute_sample_statistic,
+    select_sample_values,
+)
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BallotTaken, Event, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
 
@@ -100,7 +108,7 @@ def decision_time(motions: Motions, stat: str, sample_filter: SampleFilter) -> V
     for motion in motions:
         until = sample_filter.end if motion.known is None else motion.known
         samples.append(Sample(motion.due, until, until - motion.due))
-    return of_samples(stat, chosen(samples, sample_filter))
+    return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
 
 def _build_share_rule(
@@ -119,7 +127,7 @@ def _build_share_rule(
             until = sample_filter.end if motion.known is None else motion.known
             samples.append(Sample(motion.due, until, int(share * denominator)))
 
-        value, count = of_samples(stat, chosen(samples, sample_filter))
+        value, count = compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
         if value is None:
             return None, count
         return value / denominator, count
@@ -137,7 +145,7 @@ motions_adopted: Final = _build_share_rule(lambda motion: Fraction(motion.outcom
 """Of the motions that ended, those that were adopted."""
 
 
-class Record(Struct):
+class VotingRecord(Struct):
     """Counts of the ended motions on which an office was `entitled`, `voted`, chose yes or no (`sided`), and `lost`."""
 
     entitled: int = 0
@@ -146,16 +154,16 @@ class Record(Struct):
     lost: int = 0
 
 
-def records_of(motions: Iterable[Motion]) -> dict[OfficeId, Record]:
+def build_voting_records(motions: Iterable[Motion]) -> dict[OfficeId, VotingRecord]:
     """Build each office's voting record. A yes loses unless the motion is adopted, and a no loses if it is."""
-    records: dict[OfficeId, Record] = {}
+    records: dict[OfficeId, VotingRecord] = {}
     for motion in motions:
         if not motion.outcome:
             continue
         losing_choice = "no" if motion.outcome == "adopted" else "yes"
         for office in motion.entitled:
             choice = motion.voted.get(office)
-            record = records.setdefault(office, Record())
+            record = records.setdefault(office, VotingRecord())
             record.entitled += 1
             record.voted += choice is not None
             record.sided += choice in {"yes", "no"}
@@ -165,7 +173,7 @@ def records_of(motions: Iterable[Motion]) -> dict[OfficeId, Record]:
 
 def losing_share(motions: Motions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the share of each office's yes and no ballots that lost. The statistic is over the offices."""
-    records = records_of(motion for motion in motions if sample_filter.covers(motion.due))
+    records = build_voting_records(motion for motion in motions if sample_filter.covers(motion.due))
     selected = [record for office, record in records.items() if record.sided and sample_filter.office in {None, office}]
     if not selected:
         return None, 0

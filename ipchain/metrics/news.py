@@ -8,12 +8,12 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 from ipchain.names import Micros
-from ipchain.rights.record_items import Key, decode_items, shared_as
+from ipchain.rights.record_items import Key, decode_items, get_share_group
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, ItemsCopied, ItemsKept, ItemsListed, OnLedger
 
 
-class Change(Struct):
+class RecordChange(Struct):
     """The items of one right that one request wrote on one ledger, with the version of each."""
 
     ledger: str
@@ -22,13 +22,13 @@ class Change(Struct):
     versions: dict[Key, int] = {}
 
     @property
-    def telling(self) -> dict[Key, int]:
+    def relevant_versions(self) -> dict[Key, int]:
         """Its items without the list of dealings, which no rule reads, unless that is all it has."""
-        relevant = {key: version for key, version in self.versions.items() if shared_as(key[0]) != "dealings"}
+        relevant = {key: version for key, version in self.versions.items() if get_share_group(key[0]) != "dealings"}
         return relevant or self.versions
 
 
-class Spread:
+class ChangePropagation:
     """Collects the changes of shared records, and their copies on other ledgers.
 
     `changes` are by ledger, right and reference. `held` has the version of each item, by ledger and right.
@@ -38,7 +38,7 @@ class Spread:
 
     def __init__(self, scenario: Scenario) -> None:
         self._links = {link.id: link for link in scenario.links}
-        self.changes: dict[tuple[str, str, str], Change] = {}
+        self.changes: dict[tuple[str, str, str], RecordChange] = {}
         self.held: dict[tuple[str, str], dict[Key, int]] = {}
         self.crossed_links: dict[tuple[str, str], None] = {}
         """The pairs of a right and a link on which it is published."""
@@ -65,12 +65,12 @@ class Spread:
 
         if isinstance(update, ItemsKept):
             written = {item.key: item.version for item in decode_items(update.items)}
-            change = self.changes.setdefault((ledger, right, update.reference), Change(ledger, right, now))
+            change = self.changes.setdefault((ledger, right, update.reference), RecordChange(ledger, right, now))
             change.versions |= written
             versions |= written
         elif isinstance(update, ItemsListed):
             self.crossed_links[right, update.link] = None
-            receiver = self._links[update.link].peer_of(ledger)
+            receiver = self._links[update.link].get_peer(ledger)
             in_transit[update.link, receiver] = update.number
         else:
             versions.update(update.newer)
@@ -84,18 +84,18 @@ class Spread:
         """Return whether an update of the right, or of its divisions, has left a ledger and not reached the next."""
         return bool(self._in_transit.get(right.partition("/")[0]))
 
-    def arrival(self, change: Change, ledger: str) -> Micros | None:
+    def arrival(self, change: RecordChange, ledger: str) -> Micros | None:
         """Return when the ledger had all items of the change that rules read; None if it does not have them."""
-        moments = [self._find_item_arrival(change, ledger, key) for key in change.telling]
+        moments = [self._find_item_arrival(change, ledger, key) for key in change.relevant_versions]
         if None in moments:
             return None
         return max(filter(None, moments), default=None)
 
-    def _find_item_arrival(self, change: Change, ledger: str, key: Key) -> Micros | None:
+    def _find_item_arrival(self, change: RecordChange, ledger: str, key: Key) -> Micros | None:
         copies = self._copies.get((ledger, change.right, key), ())
         return next((copied_at for version, copied_at in copies if version >= change.versions[key]), None)
 
-    def last_copies(self, end: Micros) -> Iterator[tuple[Change, Micros]]:
+    def last_copies(self, end: Micros) -> Iterator[tuple[RecordChange, Micros]]:
         """Yield each published change, and when the last ledger that had the right copied it.
 
         A change that is still in transit gets the time `end`.

@@ -9,8 +9,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.interop.layers import Family, Handed, Layer, Passed, layer_of, pass_rates
-from ipchain.interop.packets import OF_THE_BORDER
+from ipchain.interop.layers import ExchangeOutcome, Layer, LayerCounts, ReasonFamily, count_passes_by_layer, get_layer
+from ipchain.interop.packets import AUTOMATIC_PACKET_KINDS
 from ipchain.metrics.crossed import WATCHED, NewsWindow
 from ipchain.metrics.identities import measure_registry
 from ipchain.metrics.metric import (
@@ -19,9 +19,9 @@ from ipchain.metrics.metric import (
     Sample,
     SampleFilter,
     ValueAndCount,
-    chosen,
-    measured,
-    of_samples,
+    build_measurement,
+    compute_sample_statistic,
+    select_sample_values,
 )
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
@@ -82,7 +82,7 @@ class Journey(Struct):
 
     @property
     def parts_us(self) -> tuple[Micros, ...] | None:
-        """The durations of the stages in `PARTS`, which sum to its crossing time; None until it is settled."""
+        """The durations of the stages in `JOURNEY_STAGES`, which sum to its crossing time; None until it is settled."""
         moments = [self.sent_at, self.carried_at, self.taken_at, self.carried_back_at, self.settled_at]
         known_moments = [moment for moment in moments if moment is not None]
         if len(known_moments) < len(moments):
@@ -90,7 +90,7 @@ class Journey(Struct):
         return tuple(later - earlier for earlier, later in pairwise(known_moments))
 
 
-PARTS: Final = ("carrying", "ordering there", "way back", "ordering here")
+JOURNEY_STAGES: Final = ("carrying", "ordering there", "way back", "ordering here")
 
 
 class Journeys:
@@ -118,7 +118,7 @@ class Journeys:
             self._carried_at[event.ledger, event.reference] = now
         elif type(event) is OnLedger:
             packet_event = event.seen
-            if type(packet_event) is PacketSent and packet_event.kind not in {"heartbeat", *OF_THE_BORDER}:
+            if type(packet_event) is PacketSent and packet_event.kind not in {"heartbeat", *AUTOMATIC_PACKET_KINDS}:
                 self.by_packet.setdefault(packet_event.packet, Journey(event.ledger, packet_event, now))
             elif isinstance(packet_event, PacketHeld | PacketTaken | PacketSettled):
                 journey = self.by_packet.get(packet_event.packet)
@@ -154,21 +154,23 @@ def _sample_legal_gap(journey: Journey, _end: Micros) -> int | None:
     return None if journey.taken_at is None or journey.sent.kind != "licence" else int(journey.is_legal_gap)
 
 
-def _followed(journey: Journey, end: Micros) -> int | None:
+def _sample_followed(journey: Journey, end: Micros) -> int | None:
     return _sample_recognised(journey, end) if journey.sent.kind == "decision" else None
 
 
 RULES: Final[Mapping[str, Callable[[Journey, Micros], int | None]]] = {
     "recognised": _sample_recognised,
     "crossing_time": _sample_crossing_time,
-    "followed": _followed,
+    "followed": _sample_followed,
     "transit_time": _sample_transit_time,
     "legal_gap": _sample_legal_gap,
 }
 """The sample that one packet adds to each metric; None if it adds none."""
 
 
-def figure_of(metric: str, journeys: Iterable[Journey], stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def compute_packet_metric(
+    metric: str, journeys: Iterable[Journey], stat: str, sample_filter: SampleFilter
+) -> ValueAndCount:
     """Compute a statistic of a metric over these packets. A packet belongs to the window in which it was sent."""
     samples = []
     for journey in journeys:
@@ -176,7 +178,7 @@ def figure_of(metric: str, journeys: Iterable[Journey], stat: str, sample_filter
         if value is not None:
             until = journey.settled_at or sample_filter.end
             samples.append(Sample(journey.sent_at, until, value, office=journey.sent.to_office))
-    return of_samples(stat, chosen(samples, sample_filter))
+    return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
 
 def _list_crossed_samples(window: NewsWindow, _end: Micros) -> list[Sample]:
@@ -197,7 +199,9 @@ WINDOW_RULES: Final[Mapping[str, Callable[[NewsWindow, Micros], list[Sample]]]] 
 
 
 def _compute_window_metric(metric: str, window: NewsWindow, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-    return of_samples(stat, chosen(WINDOW_RULES[metric](window, sample_filter.end), sample_filter))
+    return compute_sample_statistic(
+        stat, select_sample_values(WINDOW_RULES[metric](window, sample_filter.end), sample_filter)
+    )
 
 
 class _EventCollector:
@@ -213,7 +217,7 @@ class _EventCollector:
         self.records.append((now, event))
 
 
-def gauge_of(metric: str, scenario: Scenario) -> MetricFold:
+def build_link_metric_fold(metric: str, scenario: Scenario) -> MetricFold:
     """Build the metric with its own fold, for the checker of a limit."""
     if metric in WINDOW_RULES:
         collector = _EventCollector()
@@ -223,7 +227,9 @@ def gauge_of(metric: str, scenario: Scenario) -> MetricFold:
 
         return MetricFold(rule, collector)
     journeys = Journeys()
-    return MetricFold(lambda stat, sample_filter: figure_of(metric, journeys, stat, sample_filter), journeys)
+    return MetricFold(
+        lambda stat, sample_filter: compute_packet_metric(metric, journeys, stat, sample_filter), journeys
+    )
 
 
 def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
@@ -235,17 +241,21 @@ def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -
     for name in RULES:
         metric = LINK_METRICS[name]
         detail = {}
-        for direction in directions(scenario, journeys):
-            value, _ = figure_of(name, direction.journeys, metric.stat, sample_filter)
+        for direction in list_directions(scenario, journeys):
+            value, _ = compute_packet_metric(name, direction.journeys, metric.stat, sample_filter)
             if value is not None:
                 detail[f"{direction.sender.name} to {direction.receiver.name}"] = value
         packet_measurements.append(
-            measured(metric, partial(figure_of, name, journeys, sample_filter=sample_filter), detail)
+            build_measurement(
+                metric, partial(compute_packet_metric, name, journeys, sample_filter=sample_filter), detail
+            )
         )
 
     window = NewsWindow(scenario, records)
     window_measurements = (
-        measured(LINK_METRICS[name], partial(_compute_window_metric, name, window, sample_filter=sample_filter), {})
+        build_measurement(
+            LINK_METRICS[name], partial(_compute_window_metric, name, window, sample_filter=sample_filter), {}
+        )
         for name in WINDOW_RULES
     )
     return (*packet_measurements, *measure_registry(scenario, records), *window_measurements)
@@ -260,13 +270,13 @@ class Direction(Struct, frozen=True):
     journeys: Sequence[Journey] = ()
 
     @property
-    def layers(self) -> tuple[Passed, ...]:
+    def layers(self) -> tuple[LayerCounts, ...]:
         """How many packets passed each layer. One that never arrived stopped at the technical layer."""
-        return pass_rates([Handed(_find_stopping_layer(journey)) for journey in self.journeys])
+        return count_passes_by_layer([ExchangeOutcome(_find_stopping_layer(journey)) for journey in self.journeys])
 
     @property
     def mean_parts_us(self) -> tuple[Fraction, ...]:
-        """The mean duration of each stage in `PARTS` over the settled packets; empty if there is none."""
+        """The mean duration of each stage in `JOURNEY_STAGES` over the settled packets; empty if there is none."""
         durations = (journey.parts_us for journey in self.journeys)
         settled = [stages_us for stages_us in durations if stages_us]
         return tuple(Fraction(sum(stage_us), len(settled)) for stage_us in zip(*settled, strict=True))
@@ -274,7 +284,7 @@ class Direction(Struct, frozen=True):
     @property
     def fewest_to_lie(self) -> int:
         """The fewest of the sender's initial members that can collude to make the receiver record a forgery."""
-        return self.link.needed(self.sender.consensus.model, len(self.link.signers_of(self.sender)))
+        return self.link.needed(self.sender.consensus.model, len(self.link.list_signers(self.sender)))
 
     @property
     def fewest_to_stop(self) -> int:
@@ -283,14 +293,14 @@ class Direction(Struct, frozen=True):
         for ledger in (self.sender, self.receiver):
             model = ledger.consensus.model
             member_count = len(ledger.consensus.members)
-            signer_count = len(self.link.signers_of(ledger))
+            signer_count = len(self.link.list_signers(ledger))
             to_stop_blocks = member_count + 1 - ledger.quorum if MODELS[model].tolerated(member_count) else 1
             to_stop_signatures = signer_count + 1 - self.link.needed(model, signer_count)
             counts += [to_stop_blocks, to_stop_signatures]
         return min(counts)
 
 
-def directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Direction, ...]:
+def list_directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Direction, ...]:
     """List both directions of every link, in the order of the scenario file."""
     ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
     sent: dict[tuple[str, str], list[Journey]] = {}
@@ -298,7 +308,7 @@ def directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Di
         if journey.sent_at >= scenario.warm_up_us:
             sent.setdefault((journey.sent.link, journey.sender), []).append(journey)
     return tuple(
-        Direction(link, ledgers[name], ledgers[link.peer_of(name)], sent.get((link.id, name), ()))
+        Direction(link, ledgers[name], ledgers[link.get_peer(name)], sent.get((link.id, name), ()))
         for link in scenario.links
         for name in link.between
     )
@@ -307,4 +317,4 @@ def directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Di
 def _find_stopping_layer(journey: Journey) -> Layer | None:
     if journey.taken_at is None:
         return Layer.TECHNICAL
-    return layer_of(journey.reason, Family.RIGHTS) if journey.reason else None
+    return get_layer(journey.reason, ReasonFamily.RIGHTS) if journey.reason else None

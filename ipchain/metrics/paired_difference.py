@@ -17,11 +17,11 @@ from itertools import repeat
 from typing import Final
 
 from ipchain.errors import invariant
-from ipchain.metrics.bootstrap import CONFIDENCE, MEAN, RESAMPLES, Estimate, Method, estimate
-from ipchain.metrics.statistics import NoAnswer, Number, Why, exact, scaled
+from ipchain.metrics.bootstrap import CONFIDENCE, MEAN, RESAMPLES, Estimate, Method, compute_estimate
+from ipchain.metrics.statistics import NoAnswer, Number, Why, scale_to_integers, to_fractions
 from ipchain.random_streams import RandomStream
 
-EXACT_UP_TO: Final = 32
+MAX_EXACT_PAIRS: Final = 32
 """Up to this many pairs, all sign patterns are counted, which takes two lists of 2**16 sums."""
 
 DRAWS: Final = 10_000
@@ -59,7 +59,7 @@ class Comparison:
     test: SignFlip | None
 
 
-def compare(
+def compare_paired(
     cell: Mapping[int, Number],
     baseline: Mapping[int, Number],
     stream: RandomStream,
@@ -73,14 +73,16 @@ def compare(
 
     Both map a seed to the run's value. The interval draws from the stream first, then the test, if it must.
     """
-    paired = pairs(cell, baseline)
-    difference = estimate(
+    paired = pair_by_seed(cell, baseline)
+    difference = compute_estimate(
         paired.differences, stream, MEAN, method=method, widened=widened, confidence=confidence, resamples=resamples
     )
-    return judged(paired, difference, stream, confidence)
+    return build_comparison(paired, difference, stream, confidence)
 
 
-def judged(paired: Pairs, difference: Estimate, stream: RandomStream, confidence: Fraction = CONFIDENCE) -> Comparison:
+def build_comparison(
+    paired: Pairs, difference: Estimate, stream: RandomStream, confidence: Fraction = CONFIDENCE
+) -> Comparison:
     """Combine the pairs and their estimated mean difference with the test, which draws from the stream if it must.
 
     The interval is dropped if so few pairs differ that no sign pattern could be significant: a bootstrap of many zeros
@@ -91,19 +93,19 @@ def judged(paired: Pairs, difference: Estimate, stream: RandomStream, confidence
     if is_underpowered and not isinstance(difference.interval, NoAnswer):
         reason = Why.TOO_FEW if nonzero_count == len(paired.differences) else Why.FEW_DIFFER
         difference = replace(difference, interval=NoAnswer(reason, nonzero_count))
-    return Comparison(paired, difference, sign_flip(paired.differences, stream))
+    return Comparison(paired, difference, run_sign_flip_test(paired.differences, stream))
 
 
-def pairs(cell: Mapping[int, Number], baseline: Mapping[int, Number]) -> Pairs:
+def pair_by_seed(cell: Mapping[int, Number], baseline: Mapping[int, Number]) -> Pairs:
     """Subtract the baseline from the cell for each common seed, in exact arithmetic."""
     common_seeds = tuple(sorted(cell.keys() & baseline.keys()))
-    cell_values = exact([cell[seed] for seed in common_seeds])
-    baseline_values = exact([baseline[seed] for seed in common_seeds])
+    cell_values = to_fractions([cell[seed] for seed in common_seeds])
+    baseline_values = to_fractions([baseline[seed] for seed in common_seeds])
     differences = tuple(value - base for value, base in zip(cell_values, baseline_values, strict=True))
     return Pairs(common_seeds, differences, tuple(sorted(cell.keys() ^ baseline.keys())))
 
 
-def sign_flip(differences: Sequence[Number], stream: RandomStream, draws: int = DRAWS) -> SignFlip | None:
+def run_sign_flip_test(differences: Sequence[Number], stream: RandomStream, draws: int = DRAWS) -> SignFlip | None:
     """Compute how likely a sum this far from zero is if every sign is random. Return None without differences.
 
     Up to 32 differences the test is exact and draws nothing. Beyond that, the p-value is (1 + extreme draws) /
@@ -113,8 +115,8 @@ def sign_flip(differences: Sequence[Number], stream: RandomStream, draws: int = 
     if not differences:
         return None
     # A zero difference changes no sum, whatever its sign, so dropping it keeps the p-value.
-    nonzero = [value for value in scaled(differences)[0] if value]
-    if len(nonzero) <= EXACT_UP_TO:
+    nonzero = [value for value in scale_to_integers(differences)[0] if value]
+    if len(nonzero) <= MAX_EXACT_PAIRS:
         patterns = 1 << len(nonzero)
         return SignFlip(Fraction(_count_extreme_patterns(nonzero), patterns), patterns, drawn=False)
     return SignFlip(Fraction(1 + _count_extreme_draws(nonzero, stream, draws), 1 + draws), draws, drawn=True)
@@ -175,7 +177,7 @@ def _count_extreme_draws(values: Sequence[int], stream: RandomStream, draws: int
     return hits
 
 
-def holm(p_values: Mapping[str, Fraction]) -> dict[str, Fraction]:
+def adjust_by_holm(p_values: Mapping[str, Fraction]) -> dict[str, Fraction]:
     """Return Holm's adjusted p-values for one family of comparisons, in the order given.
 
     The smallest of m is multiplied by m, the next by m - 1, and so on; the results are made monotonic and capped at 1.

@@ -11,7 +11,7 @@ from numbers import Rational, Real
 from operator import itemgetter
 from typing import Any, cast
 
-from ipchain.metrics.metric import MetricFold, SampleFilter, ValueAndCount, of_samples
+from ipchain.metrics.metric import MetricFold, SampleFilter, ValueAndCount, compute_sample_statistic
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin
@@ -20,7 +20,7 @@ from ipchain.trace.events import KINDS
 from ipchain.trace.packed_messages import PackedMessages
 
 
-class Recorded:
+class PluginEventLog:
     """Records the events that a plugin watches. Message events may arrive packed, and after all others."""
 
     def __init__(self, plugin: Plugin) -> None:
@@ -48,9 +48,9 @@ class Recorded:
             yield from event.unpack() if isinstance(event, PackedMessages) else ((now, event),)
 
 
-def metric_from(plugin: Plugin, event_log: Recorded | None = None) -> MetricFold:
+def build_plugin_metric(plugin: Plugin, event_log: PluginEventLog | None = None) -> MetricFold:
     """Build the metric of a plugin. The plugin's code runs once, when the first statistic is requested."""
-    fold = event_log or Recorded(plugin)
+    fold = event_log or PluginEventLog(plugin)
     cached_samples: list[list[tuple[Micros, Fraction]]] = []
 
     def rule(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
@@ -61,7 +61,7 @@ def metric_from(plugin: Plugin, event_log: Recorded | None = None) -> MetricFold
             for time_us, value in cached_samples[0]
             if plugin.description.is_whole_run or sample_filter.covers(time_us)
         ]
-        return of_samples(stat, cast("list[int]", values))
+        return compute_sample_statistic(stat, cast("list[int]", values))
 
     return MetricFold(rule, fold)
 

@@ -18,11 +18,11 @@ from ipchain.metrics.legal_calendar import EntryDates
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.rights.actions import Import, Register
 from ipchain.rights.clauses import EDITION_2026
-from ipchain.rights.entry_reader import counts_from, read
-from ipchain.rights.law import laws_of, office_law
+from ipchain.rights.entry_reader import find_effective_date, parse_entry
+from ipchain.rights.law import build_office_law, build_office_laws
 from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.periods import to_claim_priority
-from ipchain.rights.unknown_law import unknown_profile
+from ipchain.rights.periods import find_priority_period
+from ipchain.rights.unknown_law import build_unknown_profile
 from ipchain.trace import EntryExecuted, Event
 
 _TOO_LATE: Final = "priority-too-late"
@@ -56,7 +56,7 @@ class PriorityClaim(Struct, frozen=True):
         return (self.last_day - self.judged_on).days
 
 
-def priority_claims(
+def list_priority_claims(
     records: Iterable[tuple[Micros, Event]],
     start: date | None = None,
     profiles: Mapping[OfficeId, LegalProfile] | None = None,
@@ -65,7 +65,7 @@ def priority_claims(
 
     `start` is `OfficeConfig.start`. Without `profiles`, days count as they did before the edition 2027-01.
     """
-    laws = laws_of(profiles or {})
+    laws = build_office_laws(profiles or {})
     dates = EntryDates(start)
     current_day: dict[OfficeId, date] = {}
     filings: dict[RightId, tuple[Kind, date]] = {}
@@ -74,7 +74,7 @@ def priority_claims(
         dates.observe(event)
         if type(event) is not EntryExecuted or event.outcome == "repeated":
             continue
-        parsed = read(SignedTransaction(event.body, event.signature))
+        parsed = parse_entry(SignedTransaction(event.body, event.signature))
         submitted_on = dates.counted(event.height, parsed.legal_date)
         if submitted_on is None:
             continue
@@ -91,7 +91,7 @@ def priority_claims(
 
         law = laws.get(event.signer)
         if law is not None:
-            effective_day = counts_from(parsed, law, day)
+            effective_day = find_effective_date(parsed, law, day)
             if isinstance(effective_day, date):
                 day = effective_day
         if event.outcome == "final":
@@ -101,8 +101,8 @@ def priority_claims(
             continue
 
         first_kind, first_filed_on = first_filing
-        applicable_law = law or office_law(unknown_profile(event.signer, EDITION_2026))
-        period = to_claim_priority(first_kind, first_filed_on, _KINDS[action.kind], applicable_law)
+        applicable_law = law or build_office_law(build_unknown_profile(event.signer, EDITION_2026))
+        period = find_priority_period(first_kind, first_filed_on, _KINDS[action.kind], applicable_law)
         if not period or not period.last_day:
             continue
         is_accepted = event.outcome == "final" and not event.reason
@@ -126,7 +126,7 @@ def priority_claims(
     return tuple(claims)
 
 
-def survivors(claims: Iterable[PriorityClaim]) -> tuple[int, int]:
+def count_surviving_claims(claims: Iterable[PriorityClaim]) -> tuple[int, int]:
     """Of the claims that were submitted in time, count the accepted ones and all of them."""
     in_time = [claim for claim in claims if claim.was_in_time]
     return sum(claim.taken for claim in in_time), len(in_time)

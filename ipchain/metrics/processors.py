@@ -4,14 +4,22 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from typing import Final
 
-from ipchain.metrics.metric import MakeRule, SampleFilter, ValueAndCount, Window, bind_to_fold, of_samples, overlap
+from ipchain.metrics.metric import (
+    MakeRule,
+    SampleFilter,
+    ValueAndCount,
+    Window,
+    bind_to_fold,
+    compute_sample_statistic,
+    measure_overlap,
+)
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, Worked
 
 _MILLION: Final = 1_000_000
 
 
-class Work:
+class ProcessorReports:
     """Collects each office's reports of processor time, with the time of each report."""
 
     __slots__ = ("_cache", "reports")
@@ -39,7 +47,7 @@ class Work:
         busy_us: int | Fraction = 0
         covered_us = 0
         for until, report in reports:
-            overlap_us = overlap(report.since, until, windows)
+            overlap_us = measure_overlap(report.since, until, windows)
             length_us = until - report.since
             covered_us += overlap_us
             if overlap_us == length_us:
@@ -50,16 +58,16 @@ class Work:
         return self._cache[key]
 
 
-def busy_share(work: Work, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_busy_share(work: ProcessorReports, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Compute a statistic of utilisation. Each office is one sample, rounded to millionths."""
     usage = (
         work.inside(office, sample_filter.windows) for office in work.reports if sample_filter.office in {None, office}
     )
     millionths = [round(busy_us / covered_us * _MILLION) for busy_us, covered_us in usage if covered_us]
-    value, sample_count = of_samples(stat, millionths)
+    value, sample_count = compute_sample_statistic(stat, millionths)
     return None if value is None else value / _MILLION, sample_count
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "busy_share": bind_to_fold(Work, busy_share),
+    "busy_share": bind_to_fold(ProcessorReports, measure_busy_share),
 }

@@ -8,8 +8,16 @@ A recovery that is unfinished when the run ends, or when the next fault begins, 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
-from ipchain.metrics.metric import Folds, MakeRule, Sample, SampleFilter, ValueAndCount, chosen, of_samples
-from ipchain.metrics.requests import Requests, samples_of, time_to_final
+from ipchain.metrics.metric import (
+    Folds,
+    MakeRule,
+    Sample,
+    SampleFilter,
+    ValueAndCount,
+    compute_sample_statistic,
+    select_sample_values,
+)
+from ipchain.metrics.requests import Requests, collect_request_samples, sample_time_to_final
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, FaultBegan, FaultEnded, OfficeStarted, OfficeStopped
 
@@ -111,19 +119,21 @@ class Recoveries:
         self._behind = set()
 
 
-def recovery_time(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
+def build_recovery_time_rule(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     """Build the rule that computes a statistic over the faults that ended inside the windows."""
     recoveries = folds.of(Recoveries)
     requests = folds.of(Requests)
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-        waits = samples_of(time_to_final, requests, sample_filter.end)
+        waits = collect_request_samples(sample_time_to_final, requests, sample_filter.end)
         samples = [
             recoveries.with_requests(sample, waits, sample_filter.end) for sample in recoveries.until(sample_filter.end)
         ]
-        return of_samples(stat, chosen(samples, SampleFilter(sample_filter.windows, sample_filter.end)))
+        return compute_sample_statistic(
+            stat, select_sample_values(samples, SampleFilter(sample_filter.windows, sample_filter.end))
+        )
 
     return compute
 
 
-RULES: Final[Mapping[str, MakeRule]] = {"recovery_time": recovery_time}
+RULES: Final[Mapping[str, MakeRule]] = {"recovery_time": build_recovery_time_rule}

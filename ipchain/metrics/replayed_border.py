@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import cast
 
 from ipchain.encoding import decode
-from ipchain.interop.exchange import ABOUT_RIGHTS, NOT_JUDGED, Exchange
+from ipchain.interop.exchange import CARGO_BY_PACKET_KIND, NOT_JUDGED, Exchange
 from ipchain.interop.packets import (
     NO_OFFICE,
     BorderAct,
@@ -19,8 +19,8 @@ from ipchain.interop.packets import (
     Settle,
     Take,
     decode_border_act,
-    news_in,
-    reference_of,
+    get_news,
+    get_request_reference,
 )
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import SignedTransaction
@@ -33,16 +33,16 @@ from ipchain.rights.ruling import Refused
 from ipchain.rights.view import EntryAt
 from ipchain.trace import EntryExecuted, PacketHeld, PacketSent, PacketSettled, PacketTaken, ProofRefused
 
-Crossed = PacketSent | PacketHeld | PacketTaken | PacketSettled | ProofRefused
+BorderEvent = PacketSent | PacketHeld | PacketTaken | PacketSettled | ProofRefused
 
 
 class ReplayedBorder:
     """Applies border entries to the registers. `events` are this ledger's border events, from any office."""
 
-    def __init__(self, registers: Registers, events: Sequence[Crossed]) -> None:
+    def __init__(self, registers: Registers, events: Sequence[BorderEvent]) -> None:
         self._registers = registers
         self._exchange = Exchange(registers)
-        self._event_by_entry: Mapping[str, Crossed] = {event.entry: event for event in reversed(events)}
+        self._event_by_entry: Mapping[str, BorderEvent] = {event.entry: event for event in reversed(events)}
         self._sent = {event.packet: event for event in events if isinstance(event, PacketSent)}
         self._dossiers: dict[str, Dossier] = {}
 
@@ -57,17 +57,19 @@ class ReplayedBorder:
 
         act = decode_border_act(signed.content.kind, signed.content.payload)
         position = EntryAt(entry.height, entry.index, signed.digest, entry.signer)
-        item = item_in(act)
-        news = news_in(item) if item is not None else None
+        item = extract_border_item(act)
+        news = get_news(item) if item is not None else None
         copied = exchange.copy(event.link, news, position) if news is not None else None
 
-        if isinstance(event, PacketTaken) and isinstance(item, Packet) and item.kind in ABOUT_RIGHTS:
+        if isinstance(event, PacketTaken) and isinstance(item, Packet) and item.kind in CARGO_BY_PACKET_KIND:
             self._registers.shown_by_others.add(item.right)
             is_judged = event.reason not in NOT_JUDGED
             decision = exchange.judge(item, position) if is_judged else RequestDecision(Refused(event.reason))
-            return exchange.close(position, signed, item.right, item.to_office, decision, copied, reference_of(item))
-        if isinstance(event, PacketSent) and isinstance(act, Send) and act.kind in ABOUT_RIGHTS:
-            sent = exchange.send(act, ABOUT_RIGHTS[act.kind], position)
+            return exchange.close(
+                position, signed, item.right, item.to_office, decision, copied, get_request_reference(item)
+            )
+        if isinstance(event, PacketSent) and isinstance(act, Send) and act.kind in CARGO_BY_PACKET_KIND:
+            sent = exchange.send(act, CARGO_BY_PACKET_KIND[act.kind], position)
             if not isinstance(sent, Refused):
                 self._dossiers[event.packet] = sent.dossier
                 exchange.close(position, signed, act.right, NO_OFFICE, RequestDecision(sent.ruling))
@@ -85,7 +87,7 @@ class ReplayedBorder:
                 self._exchange.close(position, signed, right_id, sent.from_office, decision)
 
 
-def item_in(act: BorderAct) -> Item | None:
+def extract_border_item(act: BorderAct) -> Item | None:
     """Extract the item that an accepted border entry delivers; None if it delivers none."""
     if isinstance(act, Take | Settle):
         return decode(act.proof, Proof).item

@@ -17,24 +17,30 @@ from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.legal_calendar import EntryDates
-from ipchain.metrics.replayed_border import Crossed, ReplayedBorder
+from ipchain.metrics.replayed_border import BorderEvent, ReplayedBorder
 from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.office.new_day import NEW_DAY
 from ipchain.rights.actions import ALL_VERBS, Action, Register
-from ipchain.rights.entry_reader import ParsedEntry, read
+from ipchain.rights.entry_reader import ParsedEntry, parse_entry
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.neighbours import ALONE, Neighbours
+from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
-from ipchain.scenario.data.law_editions import adopted_profiles
+from ipchain.scenario.data.law_editions import load_adopted_profiles
 from ipchain.trace import BlockCommitted, DecisionEnacted, EntryExecuted, Event, SharingBegan
 
-_BORDER_EVENT_TYPES = frozenset(get_args(Crossed))
+_BORDER_EVENT_TYPES = frozenset(get_args(BorderEvent))
 
-WATCHED: tuple[type[Event], ...] = (BlockCommitted, EntryExecuted, DecisionEnacted, SharingBegan, *get_args(Crossed))
+REPLAY_EVENT_TYPES: tuple[type[Event], ...] = (
+    BlockCommitted,
+    EntryExecuted,
+    DecisionEnacted,
+    SharingBegan,
+    *get_args(BorderEvent),
+)
 """The events that a replay reads."""
 
-BARRED = frozenset({"office-suspended", "not-endorsed", "number-used", "reference-used", *KEY_FAULTS})
+BARRING_REASONS = frozenset({"office-suspended", "not-endorsed", "number-used", "reference-used", *KEY_FAULTS})
 
 
 @dataclass(slots=True)
@@ -59,7 +65,7 @@ class Replay:
     @property
     def reading(self) -> ParsedEntry:
         """The entry that was yielded last, parsed."""
-        return read(self._signed)
+        return parse_entry(self._signed)
 
     def keep_only(self, right_ids: Iterable[str], needs: Callable[[Action], bool] = lambda _: False) -> None:
         """Before the replay, drop the entries that cannot affect these rights, or the acts that `needs` accepts.
@@ -73,7 +79,7 @@ class Replay:
         day_advancing_entries: set[str] = set()
         latest_day = 0
         for entry in self.entries:
-            parsed = read(SignedTransaction(entry.body, entry.signature))
+            parsed = parse_entry(SignedTransaction(entry.body, entry.signature))
             action = parsed.action
             if action is not None and needs(action):
                 wanted_rights.add(entry.right)
@@ -93,7 +99,9 @@ class Replay:
             self.entries = ()
             return
 
-        can_drop = self.registers.neighbours is ALONE and all(entry.reason != "number-used" for entry in self.entries)
+        can_drop = self.registers.neighbours is NO_NEIGHBOURS and all(
+            entry.reason != "number-used" for entry in self.entries
+        )
         needed_rights = influential_rights | wanted_rights
         parent_rights = {name.partition("/")[0] for name in needed_rights}
         dropped_rights = blank_rights - needed_rights - parent_rights if can_drop else ()
@@ -116,7 +124,7 @@ class Replay:
             yield entry
 
             self.receipt = None
-            if entry.reason in BARRED:
+            if entry.reason in BARRING_REASONS:
                 pass
             elif entry.verb in ALL_VERBS:
                 self.receipt = self.registers.execute(entry.height, entry.index, self._signed)
@@ -129,28 +137,28 @@ class Replay:
             self._next += 1
 
 
-def replay(
+def prepare_replay(
     records: Iterable[tuple[Micros, Event]],
     profiles: Mapping[OfficeId, LegalProfile],
     start: date | None,
     courts: Mapping[OfficeId, OfficeId] | None = None,
-    neighbours: Neighbours = ALONE,
+    neighbours: Neighbours = NO_NEIGHBOURS,
 ) -> Replay:
     """Collect the run's entries, ready to be executed again. `start` is `OfficeConfig.start`."""
     first_executions: dict[tuple[Height, int], EntryExecuted] = {}
     dates = EntryDates(start)
     laws: dict[Height, Mapping[OfficeId, LegalProfile]] = {}
-    border_events: list[Crossed] = []
+    border_events: list[BorderEvent] = []
     sharing: dict[tuple[Height, str], SharingBegan] = {}
     for _, event in records:
         dates.observe(event)
         if type(event) is EntryExecuted:
             first_executions.setdefault((event.height, event.index), event)
-        elif type(event) in _BORDER_EVENT_TYPES and isinstance(event, Crossed):
+        elif type(event) in _BORDER_EVENT_TYPES and isinstance(event, BorderEvent):
             border_events.append(event)
         elif type(event) is SharingBegan:
             sharing.setdefault((event.height, event.link), event)
-        elif type(event) is DecisionEnacted and (adopted := adopted_profiles(event.concerns, profiles)):
+        elif type(event) is DecisionEnacted and (adopted := load_adopted_profiles(event.concerns, profiles)):
             laws[event.height] = adopted
 
     registers = Registers(profiles, courts=courts, neighbours=neighbours)

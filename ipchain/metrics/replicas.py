@@ -32,12 +32,12 @@ from ipchain.trace import (
     OfficeStarted,
     OfficeStopped,
 )
-from ipchain.trace.copies import Copies, in_full, with_originals
+from ipchain.trace.copies import Copies, expand_copies, with_originals
 
-BOUND_US: Final[Micros] = 10 * SECOND
+DIVERGENCE_BOUND_US: Final[Micros] = 10 * SECOND
 """How long two replicas may differ before they count as diverged. Source: docs/interoperability.md."""
 
-Place = tuple[str, OfficeId]
+StatusKey = tuple[str, OfficeId]
 """A right and the register in which it has the status."""
 
 Ramp = tuple[Micros, Micros]
@@ -64,15 +64,15 @@ class Staleness(Struct, frozen=True):
     by_reader: Mapping[OfficeId, Fraction]
 
 
-def divergence(
-    records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId], bound_us: Micros = BOUND_US
+def measure_divergence(
+    records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId], bound_us: Micros = DIVERGENCE_BOUND_US
 ) -> Divergence:
     """Find the rights whose status differed between two offices for longer than the bound."""
     records = list(records)
     lagging_offices = _find_lagging_offices(records, offices, bound_us)
     tracker = _DivergenceTracker(lagging_offices, bound_us)
     end: Micros = 0
-    for end, event in in_full(records, lagging_offices):
+    for end, event in expand_copies(records, lagging_offices):
         tracker.observe(end, event)
     tracker.close(end)
     rights = {right for right, _ in tracker.statuses}
@@ -101,7 +101,7 @@ def _find_lagging_offices(
     return tuple(office for office in offices if office in lagging or office in behind_since or not blocks)
 
 
-def staleness(records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId]) -> Staleness:
+def measure_staleness(records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId]) -> Staleness:
     """Measure the age of each office's newest entry from each other office."""
     tracker = _StalenessTracker()
     end: Micros = 0
@@ -121,7 +121,7 @@ def staleness(records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeI
     return Staleness(overall_p95, {reader: value for reader, value in by_reader.items() if value is not None})
 
 
-def percentile_of(ramps: Sequence[Ramp], per_cent: int) -> Fraction | None:
+def compute_ramp_percentile(ramps: Sequence[Ramp], per_cent: int) -> Fraction | None:
     """Compute exactly the smallest age that was not exceeded for `per_cent` of the time.
 
     Return None if no time passed. Each ramp spends one microsecond at each of its ages.
@@ -169,7 +169,7 @@ class _DivergenceTracker:
         self._offices = offices
         self._bound_us = bound_us
         self._up: set[OfficeId] = set()
-        self.statuses: dict[Place, _StatusHistory] = {}
+        self.statuses: dict[StatusKey, _StatusHistory] = {}
         self.apart: dict[str, set[OfficeId]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -213,14 +213,14 @@ class _DivergenceTracker:
         else:
             self._compare(now, status_key, event.office)
 
-    def _compare(self, now: Micros, status_key: Place, office: OfficeId) -> None:
+    def _compare(self, now: Micros, status_key: StatusKey, office: OfficeId) -> None:
         status = self.statuses[status_key]
         if office not in self._up or status.held.get(office, "") == status.values[-1]:
             self._end_lag(now, status_key, office)
         else:
             status.behind.setdefault(office, now)
 
-    def _end_lag(self, now: Micros, status_key: Place, office: OfficeId) -> None:
+    def _end_lag(self, now: Micros, status_key: StatusKey, office: OfficeId) -> None:
         since = self.statuses[status_key].behind.pop(office, None)
         if since is not None and now - since > self._bound_us:
             self.apart.setdefault(status_key[0], set()).add(office)

@@ -22,11 +22,11 @@ from ipchain.metrics.metric import (
     SampleFilter,
     ValueAndCount,
     bind_to_fold,
-    chosen,
-    of_samples,
+    compute_sample_statistic,
+    select_sample_values,
 )
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.scenario.sections.steps import ENTERS_NOTHING
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import EntryExecuted, Event, OfficeStarted, Replied, Requested, RunStarted
 from ipchain.trace.copies import Copies
 
@@ -107,7 +107,7 @@ class Requests(BulkFold):
                 self._mark_executed(request, event.office, now)
             elif type(event) is Copies:
                 self._mark_copies(now, event)
-            elif type(event) is Requested and event.verb not in ENTERS_NOTHING:
+            elif type(event) is Requested and event.verb not in VERBS_WITHOUT_ENTRY:
                 self._by_reference[event.office, event.request] = Request(
                     event.office, event.verb, event.due, is_step=event.step
                 )
@@ -164,7 +164,9 @@ Rule = Callable[[Request, Micros], Observation | None]
 """Maps a request and the end of the run to a sample, or to None if the request does not count."""
 
 
-def samples_of(rule: Rule, requests: Requests, end: Micros, office: OfficeId | None = None) -> list[Sample]:
+def collect_request_samples(
+    rule: Rule, requests: Requests, end: Micros, office: OfficeId | None = None
+) -> list[Sample]:
     """Collect the rule's samples for the requests at this office, or at all, in the order of submission."""
     cached = requests.taken.get((rule, end))
     if cached is not None:
@@ -181,24 +183,24 @@ def samples_of(rule: Rule, requests: Requests, end: Micros, office: OfficeId | N
     return samples_by_office[office]
 
 
-def of_requests(rule: Rule) -> Callable[[Requests, str, SampleFilter], ValueAndCount]:
+def build_request_statistic(rule: Rule) -> Callable[[Requests, str, SampleFilter], ValueAndCount]:
     """Build a function that computes a statistic over the requests that were due inside the windows."""
 
     def compute(requests: Requests, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-        samples = samples_of(rule, requests, sample_filter.end, sample_filter.office)
-        return of_samples(stat, chosen(samples, sample_filter))
+        samples = collect_request_samples(rule, requests, sample_filter.end, sample_filter.office)
+        return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
     return compute
 
 
-def time_to_final(request: Request, end: Micros) -> Observation | None:
+def sample_time_to_final(request: Request, end: Micros) -> Observation | None:
     """Measure the time from due until final at the request's own office. A refused request gives no sample."""
     if request.decided is None:
         return _sample_open_request(request, end)
     return (request.decided - request.due, request.decided) if request.outcome in TAKES_EFFECT else None
 
 
-def time_to_everywhere(request: Request, end: Micros) -> Observation | None:
+def sample_time_to_everywhere(request: Request, end: Micros) -> Observation | None:
     """Measure the time from due until the request is final at every office."""
     if request.outcome and request.outcome not in TAKES_EFFECT:
         return None
@@ -207,9 +209,13 @@ def time_to_everywhere(request: Request, end: Micros) -> Observation | None:
     return request.everywhere - request.due, request.everywhere
 
 
-def time_to_reply(requests: Requests, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_time_to_reply(requests: Requests, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the time from due until the client has a reply, even a refusal. A run without replies has no value."""
-    return of_requests(_sample_time_to_reply)(requests, stat, sample_filter) if requests.has_replies else (None, 0)
+    return (
+        build_request_statistic(_sample_time_to_reply)(requests, stat, sample_filter)
+        if requests.has_replies
+        else (None, 0)
+    )
 
 
 def _sample_time_to_reply(request: Request, end: Micros) -> Observation | None:
@@ -218,14 +224,14 @@ def _sample_time_to_reply(request: Request, end: Micros) -> Observation | None:
     return request.replied - request.due, request.replied
 
 
-def availability(request: Request, end: Micros) -> Observation | None:
+def sample_availability(request: Request, end: Micros) -> Observation | None:
     """Score 1 if the request's own office accepted or refused it within 10 s, otherwise 0."""
     if request.decided is None:
         return None if end - request.due < IN_TIME_US else (0, end)
     return int(request.decided - request.due <= IN_TIME_US), request.decided
 
 
-def refused_share(request: Request, _end: Micros) -> Observation | None:
+def sample_refusal(request: Request, _end: Micros) -> Observation | None:
     """Score 1 for a refused request and 0 for an accepted one. An undecided request gives no sample."""
     return None if request.decided is None else (int(request.outcome == "refused"), request.decided)
 
@@ -236,9 +242,9 @@ def _sample_open_request(request: Request, end: Micros) -> Observation | None:
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "time_to_final": bind_to_fold(Requests, of_requests(time_to_final)),
-    "time_to_everywhere": bind_to_fold(Requests, of_requests(time_to_everywhere)),
-    "time_to_reply": bind_to_fold(Requests, time_to_reply),
-    "availability": bind_to_fold(Requests, of_requests(availability)),
-    "refused_share": bind_to_fold(Requests, of_requests(refused_share)),
+    "time_to_final": bind_to_fold(Requests, build_request_statistic(sample_time_to_final)),
+    "time_to_everywhere": bind_to_fold(Requests, build_request_statistic(sample_time_to_everywhere)),
+    "time_to_reply": bind_to_fold(Requests, measure_time_to_reply),
+    "availability": bind_to_fold(Requests, build_request_statistic(sample_availability)),
+    "refused_share": bind_to_fold(Requests, build_request_statistic(sample_refusal)),
 }

@@ -13,13 +13,13 @@ from math import ceil, isfinite, lcm, sqrt
 from typing import Final
 
 from ipchain.errors import invariant
-from ipchain.metrics.metric import P99_NEEDS
+from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99
 
 Number = int | Fraction | float
 """The value of one run; a float must be finite."""
 
-FAR_PER_CENT: Final = 99
-"""From this percentile up to the greatest value, `P99_NEEDS` values are needed."""
+TAIL_PERCENTILE: Final = 99
+"""From this percentile up to the greatest value, `MIN_SAMPLES_FOR_P99` values are needed."""
 
 
 class Why(Enum):
@@ -41,23 +41,23 @@ class NoAnswer:
     samples: int
 
 
-def exact(values: Sequence[Number]) -> tuple[Fraction, ...]:
+def to_fractions(values: Sequence[Number]) -> tuple[Fraction, ...]:
     """Convert to exact fractions. Raises InvariantViolation for a float that is not finite."""
     for value in values:
         invariant(not isinstance(value, float) or isfinite(value), "sample-is-a-number", value=value)
     return tuple(Fraction(value) for value in values)
 
 
-def scaled(values: Sequence[Number]) -> tuple[tuple[int, ...], int]:
+def scale_to_integers(values: Sequence[Number]) -> tuple[tuple[int, ...], int]:
     """Multiply the values by their least common denominator. Return the integers and that denominator."""
-    fractions = exact(values)
+    fractions = to_fractions(values)
     denominator = lcm(*(value.denominator for value in fractions))
     return tuple(value.numerator * (denominator // value.denominator) for value in fractions), denominator
 
 
 def mean(values: Sequence[Number]) -> Fraction | None:
     """Return the exact arithmetic mean, or None without values."""
-    return sum(exact(values), Fraction(0)) / len(values) if values else None
+    return sum(to_fractions(values), Fraction(0)) / len(values) if values else None
 
 
 def quantile(values: Sequence[Number], per_cent: int) -> Fraction | None:
@@ -67,10 +67,10 @@ def quantile(values: Sequence[Number], per_cent: int) -> Fraction | None:
     only one value.
     """
     invariant(1 <= per_cent <= 100, "per-cent-in-range", per_cent=per_cent)
-    if not values or (FAR_PER_CENT <= per_cent < 100 and len(values) < P99_NEEDS):
+    if not values or (TAIL_PERCENTILE <= per_cent < 100 and len(values) < MIN_SAMPLES_FOR_P99):
         return None
     rank = ceil(Fraction(per_cent * len(values), 100))
-    return sorted(exact(values))[rank - 1]
+    return sorted(to_fractions(values))[rank - 1]
 
 
 def median(values: Sequence[Number]) -> Fraction | None:
@@ -78,7 +78,7 @@ def median(values: Sequence[Number]) -> Fraction | None:
     return quantile(values, 50)
 
 
-def deviation(values: Sequence[Number]) -> float | None:
+def standard_deviation(values: Sequence[Number]) -> float | None:
     """Return the sample standard deviation (divisor n - 1), or None for fewer than two values.
 
     The variance is exact; it is rounded once, before the root.
@@ -92,7 +92,7 @@ def variance(values: Sequence[Number]) -> Fraction | None:
     size = len(values)
     if size < 2:
         return None
-    integers, denominator = scaled(values)
+    integers, denominator = scale_to_integers(values)
     sum_of_squares = sum(value * value for value in integers)
     return Fraction(size * sum_of_squares - sum(integers) ** 2, size * (size - 1) * denominator**2)
 
@@ -109,13 +109,13 @@ class Summary:
     deviation: float | None
 
 
-def summary(values: Sequence[Number]) -> Summary:
+def summarise_runs(values: Sequence[Number]) -> Summary:
     """Summarise the runs of one cell. A statistic is None if there are too few runs for it."""
     return Summary(
         samples=len(values),
         mean=mean(values),
         median=median(values),
-        least=min(exact(values), default=None),
-        greatest=max(exact(values), default=None),
-        deviation=deviation(values),
+        least=min(to_fractions(values), default=None),
+        greatest=max(to_fractions(values), default=None),
+        deviation=standard_deviation(values),
     )

@@ -23,11 +23,20 @@ from ipchain.metrics import (
     usage,
     witness,
 )
-from ipchain.metrics.decisions import FirstCommits, per_decision_by_kind
-from ipchain.metrics.entries import Entries, Traffic, longest_lag_us
+from ipchain.metrics.decisions import FirstCommits, split_traffic_per_decision
+from ipchain.metrics.entries import Entries, Traffic, find_longest_lag_us
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.metric import Folds, MakeRule, Measurement, MetricFold, SampleFilter, Window, measured, reader_of
-from ipchain.metrics.plugin_metric import Recorded, metric_from
+from ipchain.metrics.metric import (
+    Folds,
+    MakeRule,
+    Measurement,
+    MetricFold,
+    SampleFilter,
+    Window,
+    build_fold_reader,
+    build_measurement,
+)
+from ipchain.metrics.plugin_metric import PluginEventLog, build_plugin_metric
 from ipchain.metrics.requests import Requests
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
@@ -55,7 +64,7 @@ DURING_FAULTS: Final = "during faults"
 OUTSIDE_FAULTS: Final = "outside faults"
 
 
-def gauge(name: str, folds: Folds | None = None, scenario: Scenario | None = None) -> MetricFold:
+def build_metric(name: str, folds: Folds | None = None, scenario: Scenario | None = None) -> MetricFold:
     """Build a metric over these folds. Without folds it creates its own, and must then observe the run."""
     if folds is not None:
         return MetricFold(RULES[name](folds))
@@ -63,7 +72,7 @@ def gauge(name: str, folds: Folds | None = None, scenario: Scenario | None = Non
     return MetricFold(RULES[name](new_folds), *new_folds)
 
 
-def every_fold(scenario: Scenario | None = None) -> Folds:
+def create_all_folds(scenario: Scenario | None = None) -> Folds:
     """Create all folds that the metrics need, so that the pass that checks a run can also fill them."""
     folds = Folds(scenario)
     folds.of(_Timeline)
@@ -72,7 +81,7 @@ def every_fold(scenario: Scenario | None = None) -> Folds:
     return folds
 
 
-def measure(
+def measure_run(
     scenario: Scenario,
     records: Iterable[tuple[Micros, Event]],
     folds: Folds | None = None,
@@ -93,19 +102,19 @@ def measure(
         source.measures = Interoperability(scenario, records)
 
     timeline = folds.of(_Timeline)
-    metrics = {name: gauge(name, folds) for name in METRICS if name not in skipped}
-    plugin_logs = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
-    metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in plugin_logs.items()}
-    folds.show(records, *map(reader_of, plugin_logs.values()))
+    metrics = {name: build_metric(name, folds) for name in METRICS if name not in skipped}
+    plugin_logs = {plugin: PluginEventLog(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
+    metrics |= {plugin.name: build_plugin_metric(plugin, fold) for plugin, fold in plugin_logs.items()}
+    folds.show(records, *map(build_fold_reader, plugin_logs.values()))
 
     after_warm_up = SampleFilter(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
     extra_details = {
-        name: per_decision_by_kind(folds.of(Traffic), folds.of(FirstCommits), after_warm_up, weight)
+        name: split_traffic_per_decision(folds.of(Traffic), folds.of(FirstCommits), after_warm_up, weight)
         for name, weight in decisions.WEIGHTS.items()
     }
     if in_detail:
         extra_details["office_lag"] = {
-            f"{office} longest us": Fraction(longest_lag_us(folds.of(Entries), office, timeline.end))
+            f"{office} longest us": Fraction(find_longest_lag_us(folds.of(Entries), office, timeline.end))
             for office in timeline.offices
         }
 
@@ -113,7 +122,7 @@ def measure(
     for name, metric in metrics.items():
         detail = _compute_breakdown(name, metric, timeline, scenario.warm_up_us) if in_detail else {}
         compute = partial(metric.figure, windows=after_warm_up.windows, end=after_warm_up.end)
-        measurements.append(measured(METRICS[name], compute, detail | extra_details.get(name, {})))
+        measurements.append(build_measurement(METRICS[name], compute, detail | extra_details.get(name, {})))
         folds.of(Requests).taken.clear()  # no other metric needs these samples, and a long run has many
     return tuple(measurements)
 

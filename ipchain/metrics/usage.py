@@ -12,16 +12,24 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
-from ipchain.metrics.entries import Entries, traffic_of
-from ipchain.metrics.metric import Folds, MakeRule, SampleFilter, ValueAndCount, Window, length, of_samples
-from ipchain.metrics.processors import Work
+from ipchain.metrics.entries import Entries, get_traffic_fold
+from ipchain.metrics.metric import (
+    Folds,
+    MakeRule,
+    SampleFilter,
+    ValueAndCount,
+    Window,
+    compute_sample_statistic,
+    sum_window_lengths,
+)
+from ipchain.metrics.processors import ProcessorReports
 from ipchain.names import SECOND, YEAR, Micros, OfficeId
 from ipchain.office.footprint import ECHO_EVERY_S, PACKET_BYTES
-from ipchain.scenario.sections.metric_words import PER_YEAR
+from ipchain.scenario.sections.metric_words import YEARLY_METRIC_NAMES
 from ipchain.trace import Event, Trace
 from ipchain.trace.meter import Meter
 
-Used = Callable[[OfficeId, SampleFilter], int | None]
+UsageFunction = Callable[[OfficeId, SampleFilter], int | None]
 """Returns what an office used inside the windows, or None if the run did not record it."""
 
 
@@ -40,7 +48,7 @@ class _Meters:
         """Ignore the event: meters are attached, not computed from events."""
 
 
-def metered(folds: Folds, trace: Trace) -> Folds:
+def attach_meters(folds: Folds, trace: Trace) -> Folds:
     """Give the folds the trace's meters, whose readings are not events. Return the folds."""
     meters = folds.of(_Meters)
     meters.stored = trace.stored
@@ -48,20 +56,20 @@ def metered(folds: Folds, trace: Trace) -> Folds:
     return folds
 
 
-def share_offices(folds: Folds, neighbours: Sequence[tuple[Folds, Trace]]) -> None:
+def include_other_ledgers(folds: Folds, neighbours: Sequence[tuple[Folds, Trace]]) -> None:
     """Make each office's usage include what it uses on the run's other ledgers."""
     folds.of(_Meters).neighbours = neighbours
 
 
-def _build_storage_usage(folds: Folds) -> Used:
+def _build_storage_usage(folds: Folds) -> UsageFunction:
     meters = folds.of(_Meters)
     return lambda office, sample_filter: (
         None if meters.stored is None else meters.stored.inside(office, sample_filter.windows)
     )
 
 
-def _build_traffic_usage(folds: Folds) -> Used:
-    traffic = traffic_of(folds)
+def _build_traffic_usage(folds: Folds) -> UsageFunction:
+    traffic = get_traffic_fold(folds)
     entries = folds.of(Entries)
     meters = folds.of(_Meters)
 
@@ -70,14 +78,16 @@ def _build_traffic_usage(folds: Folds) -> Used:
         if not traffic.has_messages or (is_relayed and meters.stored is None):
             return None
         up_windows = tuple(_intersect_windows(entries.up_spans(office, sample_filter.end), sample_filter.windows))
-        echo_bytes = 2 * (PACKET_BYTES + traffic.more_frame_bytes) * length(up_windows) // (ECHO_EVERY_S * SECOND)
+        echo_bytes = (
+            2 * (PACKET_BYTES + traffic.more_frame_bytes) * sum_window_lengths(up_windows) // (ECHO_EVERY_S * SECOND)
+        )
         return traffic.at_office(office, up_windows) + echo_bytes + meters.relayed.inside(office, sample_filter.windows)
 
     return count_bytes
 
 
-def _build_processor_usage(folds: Folds) -> Used:
-    work = folds.of(Work)
+def _build_processor_usage(folds: Folds) -> UsageFunction:
+    work = folds.of(ProcessorReports)
 
     def sum_busy_time(office: OfficeId, sample_filter: SampleFilter) -> int | None:
         if office not in work.reports:
@@ -105,7 +115,7 @@ def _intersect_windows(first: Sequence[Window], second: Sequence[Window]) -> Ite
 
 
 def _build_rule(
-    build_usage: Callable[[Folds], Used], folds: Folds, *, is_yearly: bool
+    build_usage: Callable[[Folds], UsageFunction], folds: Folds, *, is_yearly: bool
 ) -> Callable[[str, SampleFilter], ValueAndCount]:
     local_usage = build_usage(folds)
     entries = folds.of(Entries)
@@ -114,20 +124,20 @@ def _build_rule(
     def sum_over_ledgers(office: OfficeId, sample_filter: SampleFilter) -> int | None:
         amount = local_usage(office, sample_filter)
         for neighbour_folds, trace in meters.neighbours:
-            neighbour_usage = build_usage(metered(neighbour_folds, trace))
+            neighbour_usage = build_usage(attach_meters(neighbour_folds, trace))
             members = neighbour_folds.filled(Entries, trace.compact).at
             if amount is not None and office in members:
                 amount += neighbour_usage(office, sample_filter) or 0
         return amount
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-        duration_us = length(sample_filter.spans)
+        duration_us = sum_window_lengths(sample_filter.spans)
         if not duration_us:
             return None, 0
         scale = Fraction(YEAR, duration_us) if is_yearly else 1
         offices = (office for office in entries.at if sample_filter.office in {None, office})
         amounts = (sum_over_ledgers(office, sample_filter) for office in offices)
-        return of_samples(stat, [round(amount * scale) for amount in amounts if amount is not None])
+        return compute_sample_statistic(stat, [round(amount * scale) for amount in amounts if amount is not None])
 
     return compute
 
@@ -141,7 +151,7 @@ _USAGE_BUILDERS: Final = {
 RULES: Final[Mapping[str, MakeRule]] = {
     **{name: partial(_build_rule, build_usage, is_yearly=False) for name, build_usage in _USAGE_BUILDERS.items()},
     **{
-        PER_YEAR[name]: partial(_build_rule, build_usage, is_yearly=True)
+        YEARLY_METRIC_NAMES[name]: partial(_build_rule, build_usage, is_yearly=True)
         for name, build_usage in _USAGE_BUILDERS.items()
     },
 }

@@ -17,17 +17,17 @@ from msgspec import Struct
 
 from ipchain.metrics.entries import Entries, count_per_second
 from ipchain.metrics.metric import Folds
-from ipchain.metrics.statistics import Number, scaled
+from ipchain.metrics.statistics import Number, scale_to_integers
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
 from ipchain.trace import FaultBegan, Trace
 
-BATCH: Final = 5
+BATCH_SIZE: Final = 5
 
-FEWEST_BATCHES: Final = 10
+MIN_BATCHES: Final = 10
 """A run with fewer batches is too short to find a warm-up."""
 
-KEPT_BATCHES: Final = 5
+MIN_REMAINING_BATCHES: Final = 5
 """Every cut keeps this many batches, because fewer can have a small variance by accident."""
 
 
@@ -45,36 +45,36 @@ class NotSettled(Struct, frozen=True):
     too_short: bool
 
 
-def warm_up(observations: Sequence[Number]) -> Settled | NotSettled:
+def find_warm_up(observations: Sequence[Number]) -> Settled | NotSettled:
     """Find by MSER-5 how many initial observations to discard. Of equally good cuts, choose the earliest.
 
     An incomplete last batch is ignored. At least 50 observations are needed.
     """
-    integers, _ = scaled(observations) if len(observations) else ((), 1)
-    return _best_cut(dict(enumerate(integers)), len(observations))
+    integers, _ = scale_to_integers(observations) if len(observations) else ((), 1)
+    return _find_best_cut(dict(enumerate(integers)), len(observations))
 
 
-def _best_cut(values: Mapping[int, int], observations: int) -> Settled | NotSettled:
+def _find_best_cut(values: Mapping[int, int], observations: int) -> Settled | NotSettled:
     """Apply MSER-5 to observations indexed by position. A missing position is a zero."""
-    batches = observations // BATCH
-    if batches < FEWEST_BATCHES:
+    batches = observations // BATCH_SIZE
+    if batches < MIN_BATCHES:
         return NotSettled(observations, too_short=True)
     sums: Counter[int] = Counter()
     for position, value in values.items():
-        sums[position // BATCH] += value
-    errors = standard_errors(sums, batches)
-    _, best_cut = min((error, cut) for cut, error in errors.items() if cut <= batches - KEPT_BATCHES)
+        sums[position // BATCH_SIZE] += value
+    errors = compute_standard_errors(sums, batches)
+    _, best_cut = min((error, cut) for cut, error in errors.items() if cut <= batches - MIN_REMAINING_BATCHES)
     if 2 * best_cut > batches:
         return NotSettled(observations, too_short=False)
-    return Settled(best_cut * BATCH, observations)
+    return Settled(best_cut * BATCH_SIZE, observations)
 
 
-def standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction]:
+def compute_standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction]:
     """Compute for each cut the squared deviations of the remaining batches, divided by the square of their count.
 
     Along a stretch of empty batches the error has no inner minimum, so only the cuts at its ends are computed.
     """
-    cuts = {0, batches - KEPT_BATCHES, *sums, *(batch + 1 for batch in sums)}
+    cuts = {0, batches - MIN_REMAINING_BATCHES, *sums, *(batch + 1 for batch in sums)}
     errors = {}
     total = squares = 0
     for cut in sorted((cut for cut in cuts if 0 <= cut < batches), reverse=True):
@@ -100,7 +100,7 @@ class Settling(Struct, frozen=True):
 NOTHING_TO_SETTLE: Final = Settling(0, None)
 
 
-def settling_of(scenario: Scenario, trace: Trace, folds: Folds | None = None) -> Settling:
+def find_settling(scenario: Scenario, trace: Trace, folds: Folds | None = None) -> Settling:
     """Find the warm-up from the entries that became final in each second.
 
     Only the time under load and before the first fault counts, because the effect of a fault must not be cut away. A
@@ -111,5 +111,5 @@ def settling_of(scenario: Scenario, trace: Trace, folds: Folds | None = None) ->
     entries = (folds or Folds()).filled(Entries, trace.compact)
     first_fault_us = next((now for now, event in trace.compact if type(event) is FaultBegan), scenario.duration_us)
     until = min(scenario.duration_us, first_fault_us, max(load.until_us for load in scenario.load))
-    result = _best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
+    result = _find_best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
     return Settling(result.cut * SECOND, settled=True) if isinstance(result, Settled) else Settling(0, settled=False)

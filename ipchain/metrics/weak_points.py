@@ -34,7 +34,7 @@ class MinimumCounts(Struct, frozen=True):
     rewrite: int
 
 
-def fewest_by_protocol(model: str, powers: Sequence[int]) -> MinimumCounts:
+def compute_minimum_counts(model: str, powers: Sequence[int]) -> MinimumCounts:
     """Compute the thresholds of a protocol (a key of `catalogue.MODELS`) for these voting powers (each >= 1)."""
     protocol = MODELS[model]
     member_count = len(powers)
@@ -58,13 +58,13 @@ def _count_members_needed(power: int, powers: Sequence[int]) -> int:
 if TYPE_CHECKING:
     import networkx as nx
 
-Line = tuple[OfficeId, OfficeId]
+OfficeLink = tuple[OfficeId, OfficeId]
 """A link between two offices, ordered by their codes."""
 
-MOST_SETS: Final = 200_000
+MAX_OFFICE_SETS: Final = 200_000
 """The search gives up after this many sets of offices, which take a second or two."""
 
-MOST_OFFICES_FOR_LINES: Final = 12
+MAX_OFFICES_FOR_LINK_SEARCH: Final = 12
 """Searching the 3^12 splits of this many offices takes about a second."""
 
 
@@ -78,14 +78,14 @@ class WeakPoints(Struct, frozen=True):
     """
 
     articulation: tuple[OfficeId, ...]
-    bridges: tuple[Line, ...]
+    bridges: tuple[OfficeLink, ...]
     alone: tuple[OfficeId, ...]
     offices: tuple[OfficeId, ...] | None
-    lines: tuple[Line, ...] | None
+    lines: tuple[OfficeLink, ...] | None
 
 
-def weak_points(
-    offices: Sequence[OfficeId], lines: Iterable[Line], quorum: int, hub: OfficeId | None = None
+def find_weak_points(
+    offices: Sequence[OfficeId], lines: Iterable[OfficeLink], quorum: int, hub: OfficeId | None = None
 ) -> WeakPoints:
     """Find the weak points of a network of offices (>= 1), in which `quorum` offices (>= 1) make a decision.
 
@@ -115,7 +115,7 @@ def weak_points(
     )
 
 
-def lines_of(offices: Sequence[OfficeId], network: Network) -> tuple[Line, ...]:
+def list_two_way_links(offices: Sequence[OfficeId], network: Network) -> tuple[OfficeLink, ...]:
     """List the links of a scenario's network that carry messages in both directions."""
     if network.topology == "mesh":
         return tuple(combinations(sorted(offices), 2))
@@ -126,7 +126,7 @@ def lines_of(offices: Sequence[OfficeId], network: Network) -> tuple[Line, ...]:
     )
 
 
-def _normalise_link(first: OfficeId, second: OfficeId) -> Line:
+def _normalise_link(first: OfficeId, second: OfficeId) -> OfficeLink:
     return (first, second) if first < second else (second, first)
 
 
@@ -156,7 +156,7 @@ def _find_min_office_set(
     sets_examined = 0
     for size in range(max_size + 1):
         sets_examined += comb(len(offices), size)
-        if sets_examined > MOST_SETS:
+        if sets_examined > MAX_OFFICE_SETS:
             return None
         for lost in combinations(offices, size):
             if not has_quorum(_copy_without(graph, lost)):
@@ -166,10 +166,10 @@ def _find_min_office_set(
 
 def _find_min_link_cut(
     offices: Sequence[OfficeId],
-    links: Sequence[Line],
+    links: Sequence[OfficeLink],
     quorum: int,
     partition: Callable[[Sequence[OfficeId], int], list[tuple[OfficeId, ...]] | None],
-) -> tuple[Line, ...] | None:
+) -> tuple[OfficeLink, ...] | None:
     """Find a smallest set of links whose loss leaves only groups smaller than a quorum."""
     if quorum > len(offices):
         return ()
@@ -196,7 +196,7 @@ def _partition_graph(
     its lowest office is chosen first; the links from that group to the remainder are cut.
     """
     count = len(offices)
-    if count > MOST_OFFICES_FOR_LINES:
+    if count > MAX_OFFICES_FOR_LINK_SEARCH:
         return None
 
     neighbour_masks = [

@@ -10,7 +10,15 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import takewhile
 from typing import Final, NamedTuple
 
-from ipchain.metrics.metric import Folds, MakeRule, Sample, SampleFilter, ValueAndCount, chosen, of_samples
+from ipchain.metrics.metric import (
+    Folds,
+    MakeRule,
+    Sample,
+    SampleFilter,
+    ValueAndCount,
+    compute_sample_statistic,
+    select_sample_values,
+)
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.witness import TIME_TO_WITNESSED, Witness
 from ipchain.trace import (
@@ -28,7 +36,7 @@ from ipchain.trace import (
 from ipchain.trace.events import NEW_STORE
 
 
-class Miss(NamedTuple):
+class WitnessMiss(NamedTuple):
     """An alarm: in the poll at time `at`, the ledger of `office` lacked the witness's fingerprint block, `kept`."""
 
     at: Micros
@@ -36,7 +44,7 @@ class Miss(NamedTuple):
     kept: BlockCommitted
 
 
-class History:
+class LedgerHistory:
     """Follows the ledgers of all offices. Blocks are identified by their hashes. Do not modify the attributes."""
 
     watches: Final[tuple[type[Event], ...]] = (
@@ -54,7 +62,7 @@ class History:
         """The rolled-back blocks, which no office has after a restart, with the time when the last holder stopped."""
         self.seen: dict[str, Micros] = {}
         """By block, the time of the first poll whose fingerprint covered it."""
-        self.missed: dict[str, Miss] = {}
+        self.missed: dict[str, WitnessMiss] = {}
         """By block, the first poll that no longer found it."""
         self.comparisons = 0
         """The number of polls in which the witness had a fingerprint and an office answered."""
@@ -160,7 +168,7 @@ class History:
             missing = self._find_unavailable(office, missing)
         if missing:
             for block in missing:
-                self.missed.setdefault(block, Miss(now, office, self.blocks[witnessed[-1]][1]))
+                self.missed.setdefault(block, WitnessMiss(now, office, self.blocks[witnessed[-1]][1]))
             del witnessed[common_height:]
 
         for commit in reversed(new_commits):
@@ -184,7 +192,7 @@ class History:
             head = commit.previous
 
 
-def time_to_witnessed(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
+def build_time_to_witnessed_rule(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     """Build the rule for the time from final until witnessed.
 
     An entry that no poll has covered counts until the last poll, unless it was rolled back.
@@ -192,7 +200,7 @@ def time_to_witnessed(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCou
     witness = folds.scenario.witness if folds.scenario else None
     if witness is None:
         return lambda _stat, _filter: (None, 0)
-    history = folds.of(History)
+    history = folds.of(LedgerHistory)
     history.witness = witness
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
@@ -201,9 +209,9 @@ def time_to_witnessed(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCou
             if block_hash in history.seen or block_hash not in history.taken_back:
                 until = history.seen.get(block_hash, max(final_at, history.last_look)) + witness.settles_after_us
                 samples += [Sample(final_at, until, until - final_at)] * len(commit.entries)
-        return of_samples(stat, chosen(samples, sample_filter))
+        return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
     return compute
 
 
-RULES: Final[Mapping[str, MakeRule]] = {TIME_TO_WITNESSED: time_to_witnessed}
+RULES: Final[Mapping[str, MakeRule]] = {TIME_TO_WITNESSED: build_time_to_witnessed_rule}

@@ -14,10 +14,10 @@ from msgspec import Struct
 from ipchain.metrics.metric import Measurement
 from ipchain.metrics.table import DURING_FAULTS, OUTSIDE_FAULTS
 from ipchain.names import SECOND, YEAR, OfficeId
-from ipchain.scenario.sections.metric_words import PER_YEAR
+from ipchain.scenario.sections.metric_words import YEARLY_METRIC_NAMES
 
 
-class Yearly(Struct, frozen=True):
+class YearlyUsage(Struct, frozen=True):
     """Bytes or microseconds per year: the idle cost, and what the filings add."""
 
     idle: int
@@ -29,14 +29,14 @@ class Yearly(Struct, frozen=True):
         return self.idle + self.filings
 
 
-def year_of(idle: Fraction | int, busy: Fraction | int, scale: Fraction) -> Yearly:
+def extrapolate_year(idle: Fraction | int, busy: Fraction | int, scale: Fraction) -> YearlyUsage:
     """Combine the yearly rates of both runs. The real year has `scale` times the filings of the busy run's year."""
-    return Yearly(int(idle), max(0, int((busy - idle) * scale)))
+    return YearlyUsage(int(idle), max(0, int((busy - idle) * scale)))
 
 
-def forecast(
+def forecast_yearly_usage(
     idle: Mapping[str, Measurement], busy: Mapping[str, Measurement], filings_per_year: int
-) -> dict[OfficeId, dict[str, Yearly]]:
+) -> dict[OfficeId, dict[str, YearlyUsage]]:
     """Forecast each office's `storage` and `traffic`, and with `costs` its `processor_time`.
 
     `idle` and `busy` are the measurements, by name, of two runs of one ledger. `filings_per_year` are those of all its
@@ -47,12 +47,12 @@ def forecast(
         raise ValueError("the busy run made no filing final, so it does not tell what one costs")
     scale = Fraction(filings_per_year) / (simulated_per_year or 1)
 
-    forecasts: dict[OfficeId, dict[str, Yearly]] = {}
-    for metric_name in PER_YEAR.values():
+    forecasts: dict[OfficeId, dict[str, YearlyUsage]] = {}
+    for metric_name in YEARLY_METRIC_NAMES.values():
         resource = metric_name.removesuffix("_per_year")
         for office, busy_rate in busy[metric_name].detail.items():
             if office not in {DURING_FAULTS, OUTSIDE_FAULTS}:
-                forecasts.setdefault(OfficeId(office), {})[resource] = year_of(
+                forecasts.setdefault(OfficeId(office), {})[resource] = extrapolate_year(
                     idle[metric_name].detail[office], busy_rate, scale
                 )
     return forecasts

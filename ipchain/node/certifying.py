@@ -17,7 +17,13 @@ from msgspec.structs import replace
 from ipchain.errors import ComputerError, UsageError
 from ipchain.interop.certificate import NOT_PROVEN
 from ipchain.interop.certificate_file import CertificateFile, read_certificate
-from ipchain.interop.consortium_keys import SIGNER_CHANGED, ConsortiumKeys, fault_of, read_keys, vouched_by
+from ipchain.interop.consortium_keys import (
+    SIGNER_CHANGED,
+    ConsortiumKeys,
+    check_certificate_file,
+    list_valid_vouchers,
+    read_keys,
+)
 from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.office.queries import VoucherQuery
@@ -34,7 +40,7 @@ class NothingToCertify(UsageError):
     """The office has no such right or goods, or no key to sign with."""
 
 
-async def certificate_from(data: Path, right: str, goods: str = "") -> tuple[CertificateFile, ConsortiumKeys]:
+async def request_certificate(data: Path, right: str, goods: str = "") -> tuple[CertificateFile, ConsortiumKeys]:
     """Get a certificate from the office with this data folder, and the keys it knows. Raises UsageError, ComputerError.
 
     A member is asked to vouch if it runs under the same path with its own code in the issuer's place. If members or
@@ -67,11 +73,11 @@ async def _issue_with_vouchers(data: Path, right: str, goods: str) -> tuple[Cert
             # The verdict says if too few have vouched.
             with suppress(UsageError, ComputerError):
                 async with _connect_with_timeout(_derive_member_folder(data, issuer_code, office)) as member:
-                    file = await with_voucher_of(member, file, keys)
+                    file = await add_member_voucher(member, file, keys)
     return file, keys
 
 
-async def with_voucher_of(member: ControlClient, file: CertificateFile, keys: ConsortiumKeys) -> CertificateFile:
+async def add_member_voucher(member: ControlClient, file: CertificateFile, keys: ConsortiumKeys) -> CertificateFile:
     """Add this member's voucher to the certificate, if these keys confirm both. Raises UsageError."""
     certificate = file.certificate
     office = (await member.standing()).office
@@ -82,7 +88,7 @@ async def with_voucher_of(member: ControlClient, file: CertificateFile, keys: Co
     while (answer := await member.ask(question)).reason == "not-listed" and time.monotonic() < deadline:  # noqa: ASYNC110 - another process
         await asyncio.sleep(_POLL_S)
     vouched = file.with_voucher(office, answer.voucher)
-    if office not in vouched_by(vouched, keys):
+    if office not in list_valid_vouchers(vouched, keys):
         reason = answer.reason or _find_fault_ignoring_vouchers(vouched, keys) or SIGNER_CHANGED
         raise UsageError(f"{office} cannot vouch for this entry ({reason})")
     return vouched
@@ -95,7 +101,7 @@ def _derive_member_folder(data: Path, issuer: str, office: str) -> Path:
 
 def _find_fault_ignoring_vouchers(file: CertificateFile, keys: ConsortiumKeys) -> str:
     """Return what is wrong with the certificate, apart from too few vouchers; empty if nothing is."""
-    reason = fault_of(file, keys)
+    reason = check_certificate_file(file, keys)
     return "" if reason == NOT_PROVEN else reason
 
 

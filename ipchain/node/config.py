@@ -12,17 +12,17 @@ from ipchain.interop.link import Link
 from ipchain.names import MILLISECOND, Height, OfficeId
 from ipchain.node.failpoints import Failpoint
 from ipchain.node.instances import Instances
-from ipchain.node.keys.event_keys import EventKeys, packed
+from ipchain.node.keys.event_keys import EventKeys, pack_event_keys
 from ipchain.node.mqtt.connection import BrokerLogin
-from ipchain.node.recording import Recorder, recorder_in
+from ipchain.node.recording import Recorder, start_recording
 from ipchain.node.storage.opening import OpenedStore
 from ipchain.node.wire.members import Consortium
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
-from ipchain.recovery.new_store import continuing, decides_alone
+from ipchain.recovery.new_store import configure_for_new_store, decides_alone
 from ipchain.recovery.restart import Deployment, Restart
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_setup import office_configs
+from ipchain.scenario_driver.office_setup import build_office_configs
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,14 +73,16 @@ EXECUTES_AFTER_US: Final = 3 * MILLISECOND
 """About the duration of a sync, which an acknowledgement waits for."""
 
 
-def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Callable[[str], None]) -> Recorder | None:
+def create_recorder(
+    config: NodeConfig, opened: OpenedStore, start: int, ended: Callable[[str], None]
+) -> Recorder | None:
     """Create the recorder for this start; None if recording is off. Raises ComputerError."""
     if config.recordings is None:
         return None
-    packed_keys = b"" if config.keys is None else packed(config.keys)
+    packed_keys = b"" if config.keys is None else pack_event_keys(config.keys)
     votes = opened.found.may_promise
     records = opened.records
-    return recorder_in(
+    return start_recording(
         config.recordings,
         config.scenario,
         config.me,
@@ -95,14 +97,16 @@ def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Call
     )
 
 
-def office_config_of(config: NodeConfig, recorder: Recorder | None, start: int, *, votes: bool) -> OfficeConfig:
+def build_office_config(config: NodeConfig, recorder: Recorder | None, start: int, *, votes: bool) -> OfficeConfig:
     """Build the configuration of the office. An office that does not vote gets a learner as its consensus core."""
     signer, verifier = config.signer, config.verifier
     if recorder is not None:
         signer, verifier = recorder.signer(signer), recorder.verifier(verifier)
-    # `office_configs` needs a signer for every office, but only our own configuration is used.
+    # `build_office_configs` needs a signer for every office, but only our own configuration is used.
     signers = dict.fromkeys((office.code for office in config.scenario.offices), signer)
-    office_config = replace(office_configs(config.scenario, signers, verifier, None)[config.me], links=config.links)
+    office_config = replace(
+        build_office_configs(config.scenario, signers, verifier, None)[config.me], links=config.links
+    )
     model = MODELS[config.scenario.consensus.model]
     if config.keys is not None:
         ring = config.keys.ring
@@ -118,11 +122,11 @@ def office_config_of(config: NodeConfig, recorder: Recorder | None, start: int, 
             consensus_ring=consensus_ring,
             schema=None,  # a deployed office runs no scenario step that would upgrade it
         )
-    office_config = continuing(office_config, model, config.first_number(start), config.store_height)
+    office_config = configure_for_new_store(office_config, model, config.first_number(start), config.store_height)
     return office_config if votes else replace(office_config, make_core=model.learner)
 
 
-def restart_of(config: NodeConfig, opened: OpenedStore, instances: Instances, office: Office) -> Restart:
+def build_restart(config: NodeConfig, opened: OpenedStore, instances: Instances, office: Office) -> Restart:
     """Build the recovery for this start. It requests one damaged record at a time, to spare its peers' disks."""
     model = MODELS[config.consortium.protocol]
     members = config.consortium.current.membership

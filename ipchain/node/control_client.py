@@ -28,7 +28,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_messages import (
-    MOST_TOLD_BYTES,
+    MAX_REPLY_BYTES,
     Answered,
     Begin,
     BlocksTold,
@@ -62,6 +62,7 @@ from ipchain.node.control_messages import (
     RequestAccepted,
     RightsTold,
     RightTold,
+    ServerMessage,
     SetClockErrors,
     SetKeys,
     SetSchema,
@@ -72,7 +73,6 @@ from ipchain.node.control_messages import (
     StatusQuery,
     Stop,
     TakeKey,
-    Told,
     WantCertificate,
     WantCertificateFile,
     WantContents,
@@ -80,12 +80,12 @@ from ipchain.node.control_messages import (
     WantKeysFile,
     WantProof,
     WantRight,
-    certificate_of,
-    frame,
+    decode_certificate,
+    encode_frame,
     short_address,
     unpacked,
 )
-from ipchain.node.control_server import NAME
+from ipchain.node.control_server import SOCKET_NAME
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import (
@@ -135,7 +135,7 @@ async def connect(
     folder: Path, told: Listener | None = None, *, patience_s: float = 0
 ) -> AsyncIterator["ControlClient"]:
     """Connect to the office with this data folder. Raises OfficeGone if none listens within `patience_s`."""
-    client = await _connect_with_retries(folder / NAME, ControlClient(told or _ignore_notification), patience_s)
+    client = await _connect_with_retries(folder / SOCKET_NAME, ControlClient(told or _ignore_notification), patience_s)
     try:
         yield client
     finally:
@@ -168,8 +168,8 @@ class ControlClient(asyncio.Protocol):
 
     def __init__(self, told: Listener) -> None:
         self._told = told
-        self._incoming = FrameReader(MOST_TOLD_BYTES)
-        self._decoder: msgpack.Decoder[Told] = msgpack.Decoder(Told)
+        self._incoming = FrameReader(MAX_REPLY_BYTES)
+        self._decoder: msgpack.Decoder[ServerMessage] = msgpack.Decoder(ServerMessage)
         self._numbers = count(1)
         self._open: dict[int, asyncio.Future[Any]] = {}
         self._refusal: RequestRefused | None = None
@@ -218,7 +218,7 @@ class ControlClient(asyncio.Protocol):
         reply = await self._ask(build_request, Answered)
         return Answer(
             reply.reason,
-            certificate_of(reply.certificate) if reply.certificate else None,
+            decode_certificate(reply.certificate) if reply.certificate else None,
             reply.newest_entry,
             decode(reply.disclosed, Disclosure) if reply.disclosed else None,
             reply.link,
@@ -320,7 +320,7 @@ class ControlClient(asyncio.Protocol):
         call = next(self._numbers)
         future: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
         self._open[call] = future
-        self._outgoing.write(frame(build_request(call)))
+        self._outgoing.write(encode_frame(build_request(call)))
         reply = await future
         assert isinstance(reply, expected), reply
         return reply
@@ -354,7 +354,7 @@ class ControlClient(asyncio.Protocol):
                 future.set_exception(self._refusal or OfficeGone("the office was gone before it answered"))
         self._open.clear()
 
-    def _dispatch(self, message: Told) -> None:
+    def _dispatch(self, message: ServerMessage) -> None:
         if isinstance(message, Happened | Spoke | Heard):
             self._told(message)
             return

@@ -15,23 +15,23 @@ from typing import Final, Protocol
 
 from msgspec import MsgspecError, Struct
 
-from ipchain.node.control_messages import MOST_ASKED_BYTES, FrameReader, FrameWriter, Refused, TooLong, frame
-from ipchain.node.host import INPUTS_A_TURN
-from ipchain.node.listening import Connections
+from ipchain.node.control_messages import MAX_REQUEST_BYTES, FrameReader, FrameWriter, Refused, TooLong, encode_frame
+from ipchain.node.host import INPUTS_PER_TURN
+from ipchain.node.listening import ConnectionLimiter
 from ipchain.node.storage.errors import RecordDamaged, StorageStopped
 from ipchain.rights.extracts import Extract
 
-MOST_CLIENTS: Final = 256
+MAX_CLIENTS: Final = 256
 
-REQUESTS_A_TURN: Final = INPUTS_A_TURN // 2
+REQUESTS_PER_TURN: Final = INPUTS_PER_TURN // 2
 """The host takes requests before its peers' messages, so half of its turn must stay free."""
 
 TURN_S: Final = 0.005
 
-BEHIND_BYTES: Final = 1024 * 1024
+THROTTLE_BYTES: Final = 1024 * 1024
 """The requests of a client with more unread output than this wait."""
 
-MOST_BEHIND_BYTES: Final = 256 * 1024 * 1024
+MAX_UNREAD_BYTES: Final = 256 * 1024 * 1024
 """If such clients have more unread output together, the one with the most is disconnected."""
 
 
@@ -55,7 +55,7 @@ class Clients:
         self.owner = owner
         self.connected: set[Client] = set()
         self.behind: set[Client] = set()
-        self.places = Connections(MOST_CLIENTS, lambda: owner.note("client-dropped", why="too many connections"))
+        self.places = ConnectionLimiter(MAX_CLIENTS, lambda: owner.note("client-dropped", why="too many connections"))
         self._waiting: deque[Client] = deque()
 
     def queue(self, client: "Client") -> None:
@@ -66,14 +66,14 @@ class Clients:
 
     def limit_unread(self) -> None:
         """Disconnect the client with the most unread output, if the total exceeds the limit."""
-        if sum(client.unread_bytes for client in self.behind) > MOST_BEHIND_BYTES:
+        if sum(client.unread_bytes for client in self.behind) > MAX_UNREAD_BYTES:
             max(self.behind, key=lambda client: client.unread_bytes).drop()
             self.owner.note("client-dropped", why="it does not read")
 
     def _serve(self) -> None:
         waiting = self._waiting
         deadline = time.monotonic() + TURN_S
-        for _ in range(REQUESTS_A_TURN):
+        for _ in range(REQUESTS_PER_TURN):
             client = waiting.popleft()
             if client.serve_one():
                 waiting.append(client)
@@ -90,7 +90,7 @@ class Client(asyncio.Protocol):
 
     def __init__(self, clients: Clients) -> None:
         self._clients = clients
-        self._incoming = FrameReader(MOST_ASKED_BYTES)
+        self._incoming = FrameReader(MAX_REQUEST_BYTES)
         self._requests: Iterator[bytes] = iter(())
         self._is_throttled = False
         """True while its requests are held back until it has read its replies."""
@@ -103,7 +103,7 @@ class Client(asyncio.Protocol):
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Register the connection and count it against the limit."""
         assert isinstance(transport, asyncio.Transport)
-        transport.set_write_buffer_limits(BEHIND_BYTES)
+        transport.set_write_buffer_limits(THROTTLE_BYTES)
         self.transport = transport
         self._outgoing = FrameWriter(transport)
         self._clients.connected.add(self)
@@ -169,7 +169,7 @@ class Client(asyncio.Protocol):
 
     def reply(self, message: Struct) -> None:
         """Send a message."""
-        self.write(frame(message))
+        self.write(encode_frame(message))
 
     def write(self, data: bytes) -> None:
         """Send a frame, unless the connection has ended."""

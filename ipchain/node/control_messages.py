@@ -25,7 +25,7 @@ from ipchain.interop.link import LinkView
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.block import Header
 from ipchain.names import Height, Micros, OfficeId, RightId
-from ipchain.node.storage.record_codec import plain, readable
+from ipchain.node.storage.record_codec import build_decodable_type, convert_decoded
 from ipchain.office.queries import OutsiderQuery
 from ipchain.office.used_references import ListedEntry
 from ipchain.rights.extracts import Extract
@@ -36,10 +36,10 @@ from ipchain.trace import Event
 from ipchain.trace.events import KINDS
 
 LENGTH_BYTES: Final = 4
-MOST_ASKED_BYTES: Final = 1024 * 1024
+MAX_REQUEST_BYTES: Final = 1024 * 1024
 """A longer request is refused before it is read."""
 
-MOST_TOLD_BYTES: Final = 64 * 1024 * 1024
+MAX_REPLY_BYTES: Final = 64 * 1024 * 1024
 """No reply is longer; the longest is a ledger's end state with all its rights."""
 
 
@@ -293,10 +293,10 @@ class MembersQuery(Struct, frozen=True, array_like=True, tag=328):
     call: int
 
 
-Reading = ReadRight | ReadFiling | ReadBlocks | ReadRights | ReadExtracts
-Asked = (
+ReadRequest = ReadRight | ReadFiling | ReadBlocks | ReadRights | ReadExtracts
+ControlRequest = (
     Begin | HandIn | WantCertificate | ShowCertificate | WantRight | StatusQuery | Follow | ShowEnd | Stop
-    | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | Reading | LawQuery
+    | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRequest | LawQuery
     | SetKeys | RelayEntry | ReadRegister | WantCertificateFile | WantKeysFile | SetSchema | MembersQuery
     | KeepContents
 )  # fmt: skip
@@ -445,7 +445,7 @@ class KeyTold(Struct, frozen=True, array_like=True, tag=224):
     height: Height
 
 
-class EntryTold(Struct, frozen=True):
+class RegisterEntryInfo(Struct, frozen=True):
     """A right's entry in one register: its state, since when, and the dates that matter."""
 
     office: OfficeId
@@ -466,7 +466,7 @@ class RightTold(Struct, frozen=True, array_like=True, tag=227):
     height: Height
     on: date
     view: RightView | None
-    entries: tuple[EntryTold, ...]
+    entries: tuple[RegisterEntryInfo, ...]
 
 
 class RegisterPage(Struct, frozen=True, array_like=True, tag=323):
@@ -510,7 +510,7 @@ class FilingTold(Struct, frozen=True, array_like=True, tag=329):
     entry: ListedEntry | None
 
 
-class BlockTold(Struct, frozen=True, array_like=True):
+class BlockInfo(Struct, frozen=True, array_like=True):
     """A block with the result of each entry."""
 
     header: Header
@@ -522,7 +522,7 @@ class BlocksTold(Struct, frozen=True, array_like=True, tag=476):
 
     call: int
     height: Height
-    blocks: tuple[BlockTold, ...]
+    blocks: tuple[BlockInfo, ...]
 
 
 class RightsTold(Struct, frozen=True, array_like=True, tag=477):
@@ -533,7 +533,7 @@ class RightsTold(Struct, frozen=True, array_like=True, tag=477):
     following: int | None
 
 
-class MemberTold(Struct, frozen=True):
+class MemberInfo(Struct, frozen=True):
     """A member as the office sees it: whether it answers, and the height that it last reported, if any."""
 
     office: OfficeId
@@ -547,14 +547,14 @@ class MembersTold(Struct, frozen=True, array_like=True, tag=478):
     call: int
     network: str
     model: str
-    members: tuple[MemberTold, ...]
+    members: tuple[MemberInfo, ...]
 
 
 Answer = (
     Refused | Done | RequestAccepted | Answered | NodeStatus | EndShown | KeyTold | LawStatus | RightTold | RegisterPage
     | FileTold | FilingTold | BlocksTold | RightsTold | MembersTold
 )  # fmt: skip
-Told = Answer | Happened | Spoke | Heard
+ServerMessage = Answer | Happened | Spoke | Heard
 
 
 # ---- as bytes -----------------------------------------------------------------------------------
@@ -564,13 +564,13 @@ _EVERY_EVENT: Final[Any] = reduce(or_, KINDS)
 _EVENTS: Final[msgpack.Decoder[Event]] = msgpack.Decoder(_EVERY_EVENT)
 
 
-def frame(message: Struct) -> bytes:
+def encode_frame(message: Struct) -> bytes:
     """Encode a message with its length prefix."""
     body = _ENCODER.encode(message)
     return len(body).to_bytes(LENGTH_BYTES, "big") + body
 
 
-def packed(event: Event) -> bytes:
+def pack_event(event: Event) -> bytes:
     """Encode an event as bytes."""
     return _ENCODER.encode(event)
 
@@ -580,12 +580,12 @@ def unpacked(event: bytes) -> Event:
     return _EVENTS.decode(event)
 
 
-_CERTIFICATES: Final = msgpack.Decoder(readable(Certificate))
+_CERTIFICATES: Final = msgpack.Decoder(build_decodable_type(Certificate))
 
 
-def certificate_of(raw: bytes) -> Certificate:
+def decode_certificate(raw: bytes) -> Certificate:
     """Decode a certificate. Raises msgspec.MsgspecError for invalid bytes."""
-    return plain(_CERTIFICATES.decode(raw), Certificate)
+    return convert_decoded(_CERTIFICATES.decode(raw), Certificate)
 
 
 _LONGEST_ADDRESS: Final = 100

@@ -13,16 +13,16 @@ from msgspec import Struct
 
 from ipchain.names import Height, OfficeId, RightId
 from ipchain.node.control_messages import (
+    BlockInfo,
     BlocksTold,
-    BlockTold,
-    EntryTold,
     FilingTold,
     ReadBlocks,
     ReadExtracts,
     ReadFiling,
-    Reading,
+    ReadRequest,
     ReadRight,
     ReadRights,
+    RegisterEntryInfo,
     RegisterPage,
     RightsTold,
     RightTold,
@@ -32,21 +32,21 @@ from ipchain.office.office import Office
 from ipchain.rights.right import Right
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, OfficeStarted
 
-MOST_ITEMS: Final = 500
+MAX_ITEMS: Final = 500
 """The limit of rights or blocks in one reply."""
 
-ENOUGH_BYTES: Final = 256 * 1024
+FULL_REPLY_BYTES: Final = 256 * 1024
 """No further block is added once a reply's entries exceed this size."""
 
-LONGEST_WAIT_MS: Final = 60_000
+MAX_WAIT_MS: Final = 60_000
 
-MOST_WAITING: Final = 10_000
+MAX_WAITING: Final = 10_000
 """Further requests are answered at once, as if their wait were over."""
 
 Reply = Callable[[Struct], None]
 
 
-class Readings:
+class ReadRequests:
     """The requests that wait for an entry or a block. `notice` must get every event of the office."""
 
     def __init__(self) -> None:
@@ -63,20 +63,24 @@ class Readings:
         elif isinstance(event, EntryExecuted) and event.signer == event.office:
             self._wake(event.reference)
 
-    def answer(self, me: OfficeId, host: AsyncOfficeHost, request: Reading, reply: Reply) -> None:
+    def answer(self, me: OfficeId, host: AsyncOfficeHost, request: ReadRequest, reply: Reply) -> None:
         """Reply now, or when the wait is over."""
         office = host.office
         match request:
             case ReadRight(call, name, day):
-                reply(right_told(call, office, name, nearest(day)))
+                reply(build_right_reply(call, office, name, clamp_to_date(day)))
             case ReadRights(call, day, first, count, text):
-                names, following = office.registers.page(first, min(count, MOST_ITEMS), text)
+                names, following = office.registers.page(first, min(count, MAX_ITEMS), text)
                 reply(
-                    RightsTold(call, tuple(right_told(call, office, name, nearest(day)) for name in names), following)
+                    RightsTold(
+                        call,
+                        tuple(build_right_reply(call, office, name, clamp_to_date(day)) for name in names),
+                        following,
+                    )
                 )
             case ReadExtracts(call, day, rights):
-                on = max(nearest(day), office.registers.today)
-                reply(RegisterPage(call, on, tuple(office.registers.extracts_named(rights[:MOST_ITEMS], me, on))))
+                on = max(clamp_to_date(day), office.registers.today)
+                reply(RegisterPage(call, on, tuple(office.registers.build_named_extracts(rights[:MAX_ITEMS], me, on))))
             case ReadFiling(_, reference, wait_ms):
                 is_pending = office.outcome(reference) is None
                 self._wait_for(
@@ -99,14 +103,14 @@ class Readings:
             host.when_durable(lambda _at: reply(response))
 
     def _read_blocks(self, office: Office, request: ReadBlocks) -> BlocksTold:
-        blocks: list[BlockTold] = []
+        blocks: list[BlockInfo] = []
         size_bytes = 0
-        for height in range(max(1, request.first), self._durable_height + 1)[: min(request.count, MOST_ITEMS)]:
+        for height in range(max(1, request.first), self._durable_height + 1)[: min(request.count, MAX_ITEMS)]:
             block = office.decisions.chain.at(height)
             entries = tuple(office.listed(height, *indexed_entry) for indexed_entry in enumerate(block.batch.entries))
-            blocks.append(BlockTold(block.header, entries))
+            blocks.append(BlockInfo(block.header, entries))
             size_bytes += sum(len(entry.body) for entry in entries)
-            if size_bytes > ENOUGH_BYTES:
+            if size_bytes > FULL_REPLY_BYTES:
                 break
         return BlocksTold(request.call, self._durable_height, tuple(blocks))
 
@@ -118,9 +122,9 @@ class Readings:
                 del self._waiting[awaited]
             callback()
 
-        if wait_ms and self._waiting_count < MOST_WAITING:
+        if wait_ms and self._waiting_count < MAX_WAITING:
             self._waiting_count += 1
-            timer = asyncio.get_running_loop().call_later(min(wait_ms, LONGEST_WAIT_MS) / 1000, give_up)
+            timer = asyncio.get_running_loop().call_later(min(wait_ms, MAX_WAIT_MS) / 1000, give_up)
             self._waiting.setdefault(awaited, {})[callback] = timer
         else:
             callback()
@@ -132,12 +136,12 @@ class Readings:
             callback()
 
 
-def nearest(day: int) -> date:
+def clamp_to_date(day: int) -> date:
     """Return the date with this ordinal, clamped to the range of valid dates."""
     return date.fromordinal(min(max(1, day), date.max.toordinal()))
 
 
-def right_told(call: int, office: Office, name: RightId, requested_day: date) -> RightTold:
+def build_right_reply(call: int, office: Office, name: RightId, requested_day: date) -> RightTold:
     """Describe a right as of the requested day, or the registers' current day if that is later."""
     on = max(requested_day, office.registers.today)
     right, view = office.registers.right(name), office.view(name, on)
@@ -147,9 +151,9 @@ def right_told(call: int, office: Office, name: RightId, requested_day: date) ->
     return RightTold(call, office.height, on, view, entries)
 
 
-def _build_register_entry(right: Right, office: OfficeId, on: date) -> EntryTold:
+def _build_register_entry(right: Right, office: OfficeId, on: date) -> RegisterEntryInfo:
     part = right.part(office, on)
     assert part is not None
-    return EntryTold(
+    return RegisterEntryInfo(
         office, part.state.value, part.stays[-1].since, part.filed_on, part.opposable_until, part.expires_on
     )

@@ -21,15 +21,15 @@ from msgspec import msgpack
 
 from ipchain.encoding import encode
 from ipchain.errors import ComputerError, EncodingError
-from ipchain.identity.confidential import MOST_TEXT_BYTES, TextCipher
+from ipchain.identity.confidential import MAX_TEXT_BYTES, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_connections import Client, Clients, Owner
 from ipchain.node.control_messages import (
     Answered,
-    Asked,
     Begin,
+    ControlRequest,
     Copy,
     Done,
     EndShown,
@@ -72,18 +72,18 @@ from ipchain.node.control_messages import (
     WantKeysFile,
     WantProof,
     WantRight,
-    certificate_of,
-    frame,
-    packed,
+    decode_certificate,
+    encode_frame,
+    pack_event,
     short_address,
 )
-from ipchain.node.control_readings import Readings, nearest
+from ipchain.node.control_readings import ReadRequests, clamp_to_date
 from ipchain.node.deposit_checks import DepositChecks
 from ipchain.node.endorsing import Endorsing
 from ipchain.node.host import AsyncOfficeHost, Submitted
-from ipchain.node.listening import ACCEPTS_A_TURN, let_many_wait, stop_listening
+from ipchain.node.listening import ACCEPTS_PER_TURN, extend_backlog, stop_listening
 from ipchain.node.storage.errors import StorageStopped
-from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, sealed
+from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, seal_confidential_request
 from ipchain.office.disclosure import BEHIND, Disclosure
 from ipchain.office.endorsements import NOT_ENDORSED, Endorsed
 from ipchain.office.messages import Relay
@@ -98,7 +98,14 @@ from ipchain.office.queries import (
     RightQuery,
     answer,
 )
-from ipchain.office.state import Request, as_endorsed, decode_request, encode_request, is_entry_of, with_endorsements
+from ipchain.office.state import (
+    Request,
+    as_endorsed,
+    decode_request,
+    encode_request,
+    is_entry_for_request,
+    with_endorsements,
+)
 from ipchain.trace import AdmissionRefused, Event
 
 
@@ -213,17 +220,17 @@ _FIRST_ZONE: Final = timedelta(hours=14)
 """The offset of the earliest time zone."""
 
 
-def is_to_come(day: date) -> bool:
+def is_in_future(day: date) -> bool:
     """True if the day has not begun in any time zone. Such dates are refused: the registers' date never goes back."""
     return day > (datetime.now(UTC) + _FIRST_ZONE).date()
 
 
-NAME: Final = "window"
+SOCKET_NAME: Final = "window"
 """The socket in the data folder."""
 
 PAGE_EXTRACTS: Final = 500
 
-MOST_POSTPONED: Final = 10_000
+MAX_POSTPONED: Final = 10_000
 """Requests that wait while the office catches up."""
 
 
@@ -232,15 +239,15 @@ class ControlServer:
 
     def __init__(self, node: ControlledNode, folder: Path) -> None:
         self._node = node
-        self._path = folder / NAME
+        self._path = folder / SOCKET_NAME
         self._server: asyncio.Server | None = None
         self._clients = Clients(self._handle, node)
         self._postponed: list[tuple[Client, HandIn]] = []
         self._repeats: dict[str, list[tuple[Client, HandIn]]] = {}
         """For each new reference that is submitted and not answered yet, the later requests with it."""
         self._admission_refusal = ""
-        self._readings = Readings()
-        self._decoder: msgpack.Decoder[Asked] = msgpack.Decoder(Asked)
+        self._readings = ReadRequests()
+        self._decoder: msgpack.Decoder[ControlRequest] = msgpack.Decoder(ControlRequest)
 
     async def open(self) -> None:
         """Start listening. The folder is locked, so any socket file in it is stale. Raises ComputerError."""
@@ -253,9 +260,9 @@ class ControlServer:
             self._path.chmod(0o600)
             loop = asyncio.get_running_loop()
             self._server = await loop.create_unix_server(
-                partial(Client, self._clients), sock=listener, backlog=ACCEPTS_A_TURN
+                partial(Client, self._clients), sock=listener, backlog=ACCEPTS_PER_TURN
             )
-            let_many_wait(self._server)
+            extend_backlog(self._server)
         except OSError as error:
             listener.close()
             raise ComputerError(f"cannot open the control socket {self._path}: {error.strerror or error}") from error
@@ -285,7 +292,7 @@ class ControlServer:
         self._readings.notice(event)
         followers = [client for client in self._clients.connected if client.follows]
         if followers:
-            data = frame(Happened(at, packed(event)))
+            data = encode_frame(Happened(at, pack_event(event)))
             for client in followers:
                 client.write(data)
 
@@ -293,7 +300,7 @@ class ControlServer:
         """Report a sent or received message to the subscribers of messages."""
         followers = [client for client in self._clients.connected if client.follows_messages]
         if followers:
-            data = frame(message)
+            data = encode_frame(message)
             for client in followers:
                 client.write(data)
 
@@ -314,19 +321,21 @@ class ControlServer:
             case HandIn():
                 self._hand_in(client, request)
             case WantCertificate(call, right, day, goods):
-                self._answer(client, call, CertificateQuery(right, nearest(day), goods))
+                self._answer(client, call, CertificateQuery(right, clamp_to_date(day), goods))
             case ShowCertificate(call, raw, day, name):
-                self._answer(client, call, CertificateCheck(certificate_of(raw), nearest(day) if day else None, name))
+                self._answer(
+                    client, call, CertificateCheck(decode_certificate(raw), clamp_to_date(day) if day else None, name)
+                )
             case WantCertificateFile(call, right, day, goods):
                 client.reply(
                     _refuse_not_begun(call)
                     if node.host is None
-                    else FileTold(call, node.certificate_file(right, nearest(day), goods))
+                    else FileTold(call, node.certificate_file(right, clamp_to_date(day), goods))
                 )
             case WantKeysFile(call):
                 client.reply(_refuse_not_begun(call) if node.host is None else FileTold(call, node.keys_file()))
             case WantRight(call, right, day):
-                self._answer(client, call, RightQuery(right, nearest(day)))
+                self._answer(client, call, RightQuery(right, clamp_to_date(day)))
             case ReadRight() | ReadFiling() | ReadBlocks() | ReadRights() | ReadExtracts():
                 if node.host is None:
                     client.reply(_refuse_not_begun(request.call))
@@ -363,8 +372,8 @@ class ControlServer:
                 if node.host is None:
                     client.reply(_refuse_not_begun(call))
                 else:
-                    events = node.show_end(nearest(day))
-                    client.reply(EndShown(call, tuple(packed(event) for event in events)))
+                    events = node.show_end(clamp_to_date(day))
+                    client.reply(EndShown(call, tuple(pack_event(event) for event in events)))
             case SetClockErrors(call, errors):
                 if node.host is None or not node.was_given_its_clock:
                     client.reply(Refused(call, "clock", "this office reads the time off its own computer"))
@@ -418,7 +427,7 @@ class ControlServer:
         if refusal is not None:
             client.reply(Refused(call, *refusal))
             return
-        if len(self._postponed) >= MOST_POSTPONED:
+        if len(self._postponed) >= MAX_POSTPONED:
             client.reply(Refused(call, "overloaded", "too many requests wait for this office to catch up; try later"))
             return
         if self._postponed or self._node.is_catching_up:
@@ -432,7 +441,7 @@ class ControlServer:
             decoded = decode_request(submission.verb, submission.payload)
             on = date.fromordinal(submission.legal_day)
             was_known = host.office.knows(submission.reference)
-            if is_to_come(on) and not self._node.was_given_its_clock:
+            if is_in_future(on) and not self._node.was_given_its_clock:
                 client.reply(Refused(call, "date", f"{on} has not begun yet"))
                 return
             if not (was_known or self._node.was_given_its_clock) and self._gather_endorsements(
@@ -458,7 +467,7 @@ class ControlServer:
             if not is_known and isinstance(decoded, DepositRequest):
                 self._node.cipher.vault.pop((self._node.me, submission.reference), None)
             entry = host.office.filed(submission.reference)
-            is_other = entry is not None and not is_entry_of(decoded, entry.body)
+            is_other = entry is not None and not is_entry_for_request(decoded, entry.body)
             refusal = (outcome or "") if is_known else self._admission_refusal
             height = entry.height if entry else 0
             client.reply(
@@ -498,7 +507,7 @@ class ControlServer:
             return
         if request.is_first or client.register is None:
             registers = self._node.host.office.registers
-            on = max(nearest(request.legal_day), registers.today)
+            on = max(clamp_to_date(request.legal_day), registers.today)
             client.register = on, registers.extracts((self._node.me,), on)
         on, extracts = client.register
         client.reply(RegisterPage(request.call, on, tuple(islice(extracts, PAGE_EXTRACTS))))
@@ -509,9 +518,9 @@ class ControlServer:
         foreign_offices = office.registers.neighbours.laws if isinstance(request, DepositRequest) else ()
         if keyless_readers := sorted(set(request.readers).difference(cipher.readers, foreign_offices)):
             raise EncodingError(f"{keyless_readers[0]} has no key for confidential contents")
-        if len(request.text.encode()) > MOST_TEXT_BYTES:
-            raise EncodingError(f"a confidential text has at most {MOST_TEXT_BYTES:,} bytes")
-        return sealed(request, reference, cipher, is_new=not office.knows(reference))
+        if len(request.text.encode()) > MAX_TEXT_BYTES:
+            raise EncodingError(f"a confidential text has at most {MAX_TEXT_BYTES:,} bytes")
+        return seal_confidential_request(request, reference, cipher, is_new=not office.knows(reference))
 
     def _reply_to_copy(self, client: Client, call: int, copied: asyncio.Future[None]) -> None:
         error = copied.exception()

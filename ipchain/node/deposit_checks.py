@@ -13,16 +13,16 @@ from typing import Final
 from ipchain.identity.confidential import DepositContents, DepositKey, TextCipher
 from ipchain.node.log import Log
 from ipchain.node.storage.vault import GuardedVault
-from ipchain.office.disclosure import Disclosure, check_disclosure, entry_with_contents
+from ipchain.office.disclosure import Disclosure, check_disclosure, find_confidential_entry
 from ipchain.office.office import Office
 from ipchain.problems import truncate
 
-CHECKS_A_TICK: Final = 50
+CHECKS_PER_TICK: Final = 50
 _MAX_FAULTS_LISTED: Final = 5
 _CODE_LOST: Final = "without its access code"
 
 
-def repair_advice(office: str, options: str = "") -> str:
+def format_repair_advice(office: str, options: str = "") -> str:
     """Describe the commands that repair a deposit."""
     return (
         f"repair it with 'ipchain contents verify FILE --office {office} --keep{options}' from a file that was "
@@ -66,7 +66,7 @@ class DepositChecks:
     def tick(self) -> None:
         """Check the new deposits, and the next few of the others."""
         self._check_new()
-        for _ in range(min(CHECKS_A_TICK, len(self._round))):
+        for _ in range(min(CHECKS_PER_TICK, len(self._round))):
             self.check(self._round[0])
             self._round.rotate(-1)
 
@@ -85,7 +85,7 @@ class DepositChecks:
         """Keep these contents if they fit the ledger, and the office lacks them. Raises OSError."""
         if key in self._vault and self.check(key):
             return
-        if entry := entry_with_contents(self._office, *key):
+        if entry := find_confidential_entry(self._office, *key):
             check_disclosure(
                 self._office, self._cipher, Disclosure(entry, contents.opening), keep=True, code=contents.code
             )
@@ -106,10 +106,10 @@ class DepositChecks:
         deposit = self._office.registers.deposits[key]
         if contents is None:
             return "damaged" if self._vault.has_file(key) else "missing"
-        if key not in self._compared and (entry := entry_with_contents(self._office, *key)):
+        if key not in self._compared and (entry := find_confidential_entry(self._office, *key)):
             if check_disclosure(self._office, self._cipher, Disclosure(entry, contents.opening)):
                 return "damaged"
             self._compared.add(key)
         if not self._vault.is_unchanged(key, contents):
             return "damaged"
-        return _CODE_LOST if deposit.asks_code_at(self._cipher.office) and not contents.code else ""
+        return _CODE_LOST if deposit.requires_code_at(self._cipher.office) and not contents.code else ""

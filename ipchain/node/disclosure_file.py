@@ -16,12 +16,12 @@ from typing import Final, Literal
 import msgspec
 
 from ipchain.errors import EncodingError, UsageError
-from ipchain.identity.confidential import Opening, commitment_of
+from ipchain.identity.confidential import Opening, compute_commitment
 from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
 from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.office.disclosure import Disclosure
-from ipchain.rights.confidential_action import confidential_contents_of
-from ipchain.text_files import text_in
+from ipchain.rights.confidential_action import find_confidential_contents
+from ipchain.text_files import decode_text
 
 Judgement = Literal["as-entered", "another-text", "former-key", "not-signed", "no-contents"]
 """`former-key`: signed with a key that the office has replaced since, which a thief may have; an office has to say
@@ -47,7 +47,7 @@ class DisclosureFile(
         return "DisclosureFile(text not shown)"
 
 
-def file_of(disclosure: Disclosure) -> bytes:
+def encode_disclosure_file(disclosure: Disclosure) -> bytes:
     """Encode a disclosure as a file."""
     file = DisclosureFile(
         _NOTE, disclosure.opening.text, disclosure.opening.salt, disclosure.entry.body, disclosure.entry.signature
@@ -55,10 +55,10 @@ def file_of(disclosure: Disclosure) -> bytes:
     return msgspec.json.format(msgspec.json.encode(file), indent=2) + b"\n"
 
 
-def shown_in(raw: bytes, name: str) -> Disclosure:
+def parse_disclosure_file(raw: bytes, name: str) -> Disclosure:
     """Parse the disclosure in a file. Raises UsageError for any other file."""
     try:
-        file = msgspec.json.decode(text_in(raw, "cp1252"), type=DisclosureFile)
+        file = msgspec.json.decode(decode_text(raw, "cp1252"), type=DisclosureFile)
         entry = SignedTransaction(file.entry, file.signature)
         _ = entry.content
     except (msgspec.MsgspecError, EncodingError, UnicodeDecodeError, RecursionError):
@@ -67,14 +67,17 @@ def shown_in(raw: bytes, name: str) -> Disclosure:
     return Disclosure(entry, Opening(file.text, file.salt))
 
 
-def judged(disclosure: Disclosure, consortium: ConsortiumFile) -> Judgement:
+def verify_disclosure(disclosure: Disclosure, consortium: ConsortiumFile) -> Judgement:
     """Verify a disclosure with the consortium file alone."""
-    confidential = confidential_contents_of(disclosure.entry)
+    confidential = find_confidential_contents(disclosure.entry)
     if confidential is None:
         return "no-contents"
     verifier = consortium.verifier()
     if not is_signed_by_its_office(disclosure.entry, verifier.about(0)):
         return "not-signed"
-    if commitment_of(consortium.network, confidential.about, disclosure.opening) != confidential.contents.commitment:
+    if (
+        compute_commitment(consortium.network, confidential.about, disclosure.opening)
+        != confidential.contents.commitment
+    ):
         return "another-text"
     return "as-entered" if is_signed_by_its_office(disclosure.entry, verifier) else "former-key"

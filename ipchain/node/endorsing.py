@@ -16,12 +16,12 @@ from ipchain.errors import EncodingError
 from ipchain.names import Digest, OfficeId
 from ipchain.node.host import Port
 from ipchain.node.wire.node_messages import EndorsementGiven, EndorsementWanted
-from ipchain.office.endorsements import Endorsed, statement
-from ipchain.office.mempool import MOST_BODY_BYTES
+from ipchain.office.endorsements import Endorsed, encode_endorsed_statement
+from ipchain.office.mempool import MAX_BODY_BYTES
 from ipchain.office.office import Office
-from ipchain.office.state import act_named
+from ipchain.office.state import find_endorsable_act
 
-PATIENCE_TICKS: Final = 10
+TIMEOUT_TICKS: Final = 10
 
 OnGathered = Callable[[Endorsed | str], None]
 """Gets the request with its endorsements, or why it has too few."""
@@ -47,12 +47,12 @@ class Endorsing:
 
     def is_needed(self, reference: str, request: Endorsed) -> bool:
         """True if the request lacks signatures that members could give. One that is too long is refused anyway."""
-        fits = len(reference) + len(request.payload) <= MOST_BODY_BYTES
+        fits = len(reference) + len(request.payload) <= MAX_BODY_BYTES
         return fits and self._office.state.awaits_endorsements(self._me, reference, request)
 
     def gather(self, reference: str, request: Endorsed, done: OnGathered) -> None:
         """Ask the peers. `done` is called once."""
-        wanted = EndorsementWanted(statement(self._me, reference, request.verb, request.payload))
+        wanted = EndorsementWanted(encode_endorsed_statement(self._me, reference, request.verb, request.payload))
         self._open.setdefault(digest(wanted.statement), _Gathering(reference, request, wanted)).clients.append(done)
         self._port.broadcast(wanted)
 
@@ -62,7 +62,7 @@ class Endorsing:
             gathering.ticks += 1
             if not self.is_needed(gathering.reference, gathering.request):
                 self._finish(statement_digest, gathering.request)
-            elif gathering.ticks < PATIENCE_TICKS:
+            elif gathering.ticks < TIMEOUT_TICKS:
                 self._port.broadcast(gathering.wanted)
             else:
                 self._finish(statement_digest, self._describe_shortfall(gathering.request))
@@ -82,7 +82,7 @@ class Endorsing:
             _, reference, verb, payload = decode(encoded_statement, tuple[OfficeId, str, str, bytes])
         except EncodingError:
             return
-        if act_named(verb, payload) and (signature := self._office.endorse(peer, reference, verb, payload)):
+        if find_endorsable_act(verb, payload) and (signature := self._office.endorse(peer, reference, verb, payload)):
             self._port.send(peer, EndorsementGiven(digest(encoded_statement), signature))
 
     def _finish(self, statement_digest: Digest, result: Endorsed | str) -> None:
@@ -90,7 +90,7 @@ class Endorsing:
             callback(result)
 
     def _describe_shortfall(self, request: Endorsed) -> str:
-        act = act_named(request.verb, request.payload)
+        act = find_endorsable_act(request.verb, request.payload)
         answered = {self._me, *dict(request.endorsements)}
         silent = sorted(set(self._office.state.council.constitution.members) - answered)
         return (

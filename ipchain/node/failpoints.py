@@ -22,13 +22,13 @@ from ipchain.node.host import Port
 from ipchain.node.record_writer import OnWritten, RecordWriter
 from ipchain.node.wire.kinds import KINDS as MESSAGES
 from ipchain.node.wire.node_messages import NODE_MESSAGES
-from ipchain.recovery.record_kinds import KINDS as RECORDS
+from ipchain.recovery.record_kinds import RECORD_KINDS as RECORDS
 
 STEPS: Final = ("open-store", "count-life", "begin", "answer")
 """The steps that are neither records nor messages."""
 
 
-def places_of(*protocols: str) -> tuple[str, ...]:
+def list_failpoints(*protocols: str) -> tuple[str, ...]:
     """List the names of the failpoints of these protocols."""
     other_packages = tuple(f"ipchain.consensus.{model}." for model in MODELS if model not in protocols)
     records = (kind for kind in RECORDS if not kind.__module__.startswith(other_packages) and kind is not PluginRecord)
@@ -43,7 +43,7 @@ def places_of(*protocols: str) -> tuple[str, ...]:
     return tuple(f"{side}-{step}" for step in steps for side in ("before", "after"))
 
 
-PLACES: Final = places_of(*MODELS)
+FAILPOINT_NAMES: Final = list_failpoints(*MODELS)
 """The names of all failpoints."""
 
 _SEND_DELAY_S: Final = 0.02
@@ -58,8 +58,8 @@ class Failpoint:
 
     def __init__(self, text: str) -> None:
         self._place, _, times = text.partition(":")
-        if self._place not in PLACES or not (times or "0").isdecimal():
-            raise UsageError(f"there is no place '{text}' to fail at; there are: {', '.join(PLACES)}")
+        if self._place not in FAILPOINT_NAMES or not (times or "0").isdecimal():
+            raise UsageError(f"there is no place '{text}' to fail at; there are: {', '.join(FAILPOINT_NAMES)}")
         self._passes_left = int(times or "0")
 
     def reach(self, place: str) -> None:

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.keys.key_file import replacing_command
+from ipchain.node.keys.key_file import format_replacement_command
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import create_store
@@ -22,9 +22,9 @@ _MARKER_PREFIX: Final = "had-a-store."
 _MARKER_TEXT: Final = "This key was given a store in '{}'. Should that be lost, the key must not get an empty one.\n"
 
 
-def new_key_words(office: str, keys: Path, consortium: str) -> str:
+def format_new_key_command(office: str, keys: Path, consortium: str) -> str:
     """Format the command that replaces the consensus key in the folder `keys` by means of the recovery key."""
-    return replacing_command(office, KeyRole.CONSENSUS, keys, consortium)
+    return format_replacement_command(office, KeyRole.CONSENSUS, keys, consortium)
 
 
 def had_store(keys: Path, identity: StoreIdentity) -> bool:
@@ -32,7 +32,7 @@ def had_store(keys: Path, identity: StoreIdentity) -> bool:
     return (keys / _format_marker_name(identity)).exists()
 
 
-def give_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
+def create_first_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
     """Create the first store of a key. Raises UsageError if it had one, ComputerError for other failures.
 
     A power cut leaves either no store or one that `remember_store` finds.
@@ -41,8 +41,8 @@ def give_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
         raise UsageError(
             f"{identity.office} had a store under this key, and there is none in {data}; with an empty one it would "
             "forget its votes. Put the folder back if it was moved. If it is lost, replace the key: "
-            f"{new_key_words(identity.office, keys, 'FILE')}; then stop all offices and enter the change in their "
-            "consortium file with 'ipchain consortium renew', also if the ledger has it already"
+            f"{format_new_key_command(identity.office, keys, 'FILE')}; then stop all offices and enter the change "
+            "in their consortium file with 'ipchain consortium renew', also if the ledger has it already"
         )
     create_store(data, identity)
     remember_store(keys, data, identity)

@@ -36,7 +36,7 @@ from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.trace import Event
 
 LONG_TIMER_US: Final = 200 * MILLISECOND
-LONGEST_HOLD_US: Final = 30 * SECOND
+MAX_HOLD_US: Final = 30 * SECOND
 """Timers of LONG_TIMER_US or more can be held back, but a peer that trickles a message must not stop them for good."""
 
 
@@ -126,7 +126,7 @@ class Timers:
         if running.due != running.wakes_at and now < running.due:
             running.handle, running.wakes_at = self._wake_after(timer, running.due - now), running.due
             return
-        if self._holds is not None and running.is_long and now - running.due < LONGEST_HOLD_US and self._holds():
+        if self._holds is not None and running.is_long and now - running.due < MAX_HOLD_US and self._holds():
             running.handle, running.wakes_at = self._wake_after(timer, LONG_TIMER_US), now + LONG_TIMER_US
             return
         running.wakes_at = None
@@ -163,7 +163,7 @@ class Submitted(Struct, frozen=True, tag="handed-in"):
 Input = Started | Heard | TimerFired | Submitted
 
 
-def give(office: Office, now: Micros, office_input: Input) -> Sequence[Effect]:
+def deliver_input(office: Office, now: Micros, office_input: Input) -> Sequence[Effect]:
     """Pass one input to an office and return its effects."""
     match office_input:
         case Heard(sender, message):
@@ -200,7 +200,7 @@ class Port(Protocol):
         ...
 
 
-INPUTS_A_TURN: Final = 96
+INPUTS_PER_TURN: Final = 96
 """Inputs handled before yielding to the event loop, so that sockets and timers do not starve."""
 
 Output = Send | Broadcast | Observe | Callable[[Micros], None]
@@ -367,8 +367,8 @@ class AsyncOfficeHost:
             self.wake()
 
     def _handle_waiting_inputs(self) -> bool:
-        """Handle up to `INPUTS_A_TURN` inputs. True if more may be waiting."""
-        for _ in range(INPUTS_A_TURN):
+        """Handle up to `INPUTS_PER_TURN` inputs. True if more may be waiting."""
+        for _ in range(INPUTS_PER_TURN):
             if self._own:
                 self._handle_local_input(*self._own.popleft())
                 continue
@@ -392,7 +392,7 @@ class AsyncOfficeHost:
     def _handle_input(self, office_input: Input) -> None:
         now = self._clock.now()
         office_time = now if self.wrong_clock is None else self.wrong_clock.reads(now)
-        effects = give(self.office, office_time, office_input)
+        effects = deliver_input(self.office, office_time, office_input)
         if self._recorder is not None:
             self._recorder(office_time, office_input, effects)
         for effect in effects:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.names import OfficeId
-from ipchain.node.wire.last_heard import SHOWN_BYTES
+from ipchain.node.wire.last_heard import FRAME_PROOF_BYTES
 
 NAME: Final = "last-heard"
 
@@ -20,12 +20,14 @@ class LastHeardFile:
     """`proofs` are the contents of the slots, unverified. Disk errors are left to the store to report."""
 
     def __init__(self, folder: Path, peers: Sequence[OfficeId]) -> None:
-        self._offsets = {peer: slot * SHOWN_BYTES for slot, peer in enumerate(peers)}
+        self._offsets = {peer: slot * FRAME_PROOF_BYTES for slot, peer in enumerate(peers)}
         self._file: int | None = None
         self.proofs: dict[OfficeId, bytes] = {}
         with suppress(OSError):
             self._file = os.open(folder / NAME, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
-            self.proofs = {peer: os.pread(self._file, SHOWN_BYTES, offset) for peer, offset in self._offsets.items()}
+            self.proofs = {
+                peer: os.pread(self._file, FRAME_PROOF_BYTES, offset) for peer, offset in self._offsets.items()
+            }
 
     def write(self, peer: OfficeId, proof: bytes) -> None:
         """Replace the peer's slot, if the proof is new."""

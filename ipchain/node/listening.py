@@ -11,14 +11,14 @@ from collections.abc import Callable
 from itertools import islice
 from typing import Final
 
-ACCEPTS_A_TURN: Final = 4
+ACCEPTS_PER_TURN: Final = 4
 """The `backlog` for asyncio, which opens so many connections before any of them is counted."""
 
 _BACKLOG: Final = 4096
 """Linux's default limit. `socket.SOMAXCONN` is fixed when Python is built, and is 128 in conda's builds."""
 
 
-class Connections:
+class ConnectionLimiter:
     """Keeps at most `limit` connections, and proportionally fewer if the process may open under 1,024 files."""
 
     def __init__(self, limit: int, on_drop: Callable[[], None] = lambda: None) -> None:
@@ -42,7 +42,7 @@ class Connections:
         self._ranks.pop(transport, None)
 
 
-def let_many_wait(server: asyncio.Server) -> None:
+def extend_backlog(server: asyncio.Server) -> None:
     """Lengthen the kernel's accept queue, which asyncio keeps very short. A queued client costs nothing."""
     for listener in server.sockets:
         with listener.dup() as duplicate:

@@ -69,7 +69,7 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
 )
 """Every reason with its level and meaning."""
 
-MOST_LINES: Final = 20
+MAX_LINES_PER_REASON: Final = 20
 WITHIN_S: Final = 10
 """The rate limit per reason."""
 
@@ -93,11 +93,11 @@ class Log:
         now = time.monotonic()
         interval_start, count = self._intervals.get(reason, (now, 0))
         if now - interval_start >= WITHIN_S:
-            if count > MOST_LINES:
-                facts = {"unsaid_before": count - MOST_LINES, **facts}
+            if count > MAX_LINES_PER_REASON:
+                facts = {"unsaid_before": count - MAX_LINES_PER_REASON, **facts}
             interval_start, count = now, 0
         self._intervals[reason] = interval_start, count + 1
-        if count < MOST_LINES:
+        if count < MAX_LINES_PER_REASON:
             timestamp = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
             line = {"at": timestamp, "level": definition[0], "office": self._office, "reason": reason, **facts}
             if self._lost:
@@ -105,7 +105,7 @@ class Log:
             self._lost = self._lost + 1 if self._write(json.dumps(line) + "\n") == 0 else 0
 
 
-MOST_WAITING: Final = 1_000
+MAX_QUEUED_TEXTS: Final = 1_000
 """The most texts that may wait for a slow reader."""
 
 _WAIT_S: Final = 0.1
@@ -124,7 +124,7 @@ class LogStream(io.TextIOBase):
 
     def write(self, text: str) -> int:
         """Queue the text, or drop it and return 0. Waits for a reader that keeps up, so that a kill loses no line."""
-        if self._waiting.qsize() >= MOST_WAITING:
+        if self._waiting.qsize() >= MAX_QUEUED_TEXTS:
             return 0
         keeps_up = self._last_written.is_set()
         self._last_written = threading.Event()

@@ -26,7 +26,7 @@ from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import MINUTE, Micros, OfficeId, PartyId, RightId
 from ipchain.node.broker.server import running_broker
-from ipchain.node.mqtt.connection import BrokerLogin, client_of
+from ipchain.node.mqtt.connection import BrokerLogin, create_mqtt_client
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.opener import Opener
@@ -194,7 +194,7 @@ async def _time_round_trip(login: BrokerLogin) -> Nanos:
     topic = f"{_NETWORK}/to/{_SENDER}/{_SENDER}"
     returned = asyncio.Event()
     durations_ns: list[Nanos] = []
-    async with client_of(login, lambda _topic, _payload, _retained: returned.set()) as client:
+    async with create_mqtt_client(login, lambda _topic, _payload, _retained: returned.set()) as client:
         await client.subscribe(topic)
         for _ in range(ROUNDS):
             returned.clear()

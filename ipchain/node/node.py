@@ -28,40 +28,40 @@ from ipchain.identity.confidential import TextCipher
 from ipchain.identity.keys import SEED_BYTES
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.interop.certificate_file import certificate_text
-from ipchain.interop.consortium_keys import keys_text
+from ipchain.interop.certificate_file import format_certificate
+from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.names import SECOND, Height, Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
-from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, office_config_of, recorder_of, restart_of
+from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, build_office_config, build_restart, create_recorder
 from ipchain.node.control_messages import (
     Heard,
     KeyTold,
     LawMotion,
     LawStatus,
+    MemberInfo,
     MembersTold,
-    MemberTold,
     NodeStatus,
     Refused,
     Spoke,
 )
 from ipchain.node.control_server import ControlServer
-from ipchain.node.deposit_checks import DepositChecks, repair_advice
+from ipchain.node.deposit_checks import DepositChecks, format_repair_advice
 from ipchain.node.endorsing import Endorsing
 from ipchain.node.failpoints import FailingPort, FailingWriter
 from ipchain.node.host import AsyncOfficeHost, Port, Submitted
 from ipchain.node.instances import Instances
 from ipchain.node.keys.confidential import SealingCipher
-from ipchain.node.keys.event_keys import ALL_LOST, put, replay_changes
-from ipchain.node.keys.key_store import ON_LEDGER
+from ipchain.node.keys.event_keys import ALL_LOST, add_to_ring, replay_changes
+from ipchain.node.keys.key_store import LEDGER_KEY_ROLES
 from ipchain.node.log import Log
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.peer_checks import CHECK_EVERY_S, CLOCK_BOUND_US, CheckedPort, ClockWasSet, PeerChecks
 from ipchain.node.peer_recovery import PeerRecovery, StoreRolledBack
-from ipchain.node.presence import data_option
+from ipchain.node.presence import format_data_option
 from ipchain.node.quarantine import LearnerPort, LearnerWriter
 from ipchain.node.record_writer import RecordWriter, StoreWriter
 from ipchain.node.renewals import check_renewals
-from ipchain.node.status_page import StatusPage, ailment, exposition, figures_of
+from ipchain.node.status_page import StatusPage, collect_node_metrics, describe_health_problem, format_prometheus
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.ledger_reader import StoredLedger, StoredRecords
 from ipchain.node.storage.opening import OpenedStore
@@ -70,7 +70,7 @@ from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.last_heard import counted
+from ipchain.node.wire.last_heard import encode_record_count
 from ipchain.node.wire.node_messages import EndorsementGiven, EndorsementWanted, Gone, NodeMessage, PeerReport
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.disclosure import erase_due, erase_unentered
@@ -78,16 +78,16 @@ from ipchain.office.new_day import NewDay
 from ipchain.office.office import Office
 from ipchain.recovery.new_store import decides_alone
 from ipchain.recovery.restart import State
-from ipchain.rights.law import law_in
+from ipchain.rights.law import parse_law_version
 from ipchain.scenario_driver.end_state import OfficeAtEnd as AtEnd
 from ipchain.scenario_driver.end_state import record_end_state
-from ipchain.scenario_driver.known_keys import keys_known_to
-from ipchain.scenario_driver.office_keys import simulated_network
-from ipchain.scenario_driver.office_setup import config_at_start
+from ipchain.scenario_driver.known_keys import export_known_keys
+from ipchain.scenario_driver.office_keys import format_simulated_network
+from ipchain.scenario_driver.office_setup import build_start_config
 from ipchain.trace import BlockCommitted, Event, OfficeStarted
 
 
-def leadership_transfer(
+def build_leadership_transfer(
     gone: OfficeId, me: OfficeId, members: Sequence[OfficeId], protocol: str, status: CoreStatus
 ) -> Message | None:
     """Return the message that hands leadership to this office; None unless `gone` led and this office is next.
@@ -125,11 +125,11 @@ class Node:
         self.me = config.me
         instance = instances.current
         start = instance if config.start is None else config.start
-        self._recorder = recorder_of(config, opened, start, lambda why: self.note("recording-ended", why=why))
-        office_config = office_config_of(config, self._recorder, start, votes=opened.found.may_promise)
+        self._recorder = create_recorder(config, opened, start, lambda why: self.note("recording-ended", why=why))
+        office_config = build_office_config(config, self._recorder, start, votes=opened.found.may_promise)
         self._ledger = StoredLedger(opened.store, thread)
         records = StoredRecords(opened.store, thread, opened.sound, self._ledger)
-        office_config = config_at_start(office_config, config.scenario.seed, start, ())
+        office_config = build_start_config(office_config, config.scenario.seed, start, ())
         self.office: Office = DeferredExecutionOffice(
             replace(office_config, records=records, archive=self._ledger), EXECUTES_AFTER_US
         )
@@ -147,7 +147,7 @@ class Node:
         self.port = MqttPort(
             config.broker, with_current_keys(config.consortium, registry), frame_signer, instance, self, status
         )
-        self._restart = restart_of(config, opened, instances, self.office)
+        self._restart = build_restart(config, opened, instances, self.office)
         past_consortium = with_past_keys(
             config.consortium, registry, b"" if config.keys is None else config.keys.entered
         )
@@ -161,7 +161,7 @@ class Node:
         self._awaits_block = self._checks.awaits_renewed_block
         self.endorsing = Endorsing(config.me, self.office, self.port)
         self.control = ControlServer(self, config.folder)
-        self.page = StatusPage(self.figures, lambda: ailment(self.standing(0)), self.fail)
+        self.page = StatusPage(self.figures, lambda: describe_health_problem(self.standing(0)), self.fail)
         self.host: AsyncOfficeHost | None = None
         self._thread = thread
         self._clock: RunClock | None = None
@@ -172,7 +172,7 @@ class Node:
         self._announced_day = date.min
         self._may_hold_unentered = opened.found.may_promise
         config.cipher.vault = vault = GuardedVault(FolderOnDisk(config.folder))
-        advice = repair_advice(config.me, data_option(config.me, config.folder))
+        advice = format_repair_advice(config.me, format_data_option(config.me, config.folder))
         self.deposits = DepositChecks(self.office, config.cipher, vault, log, advice)
         self.events: Counter[str] = Counter()
         """How often each kind of event happened."""
@@ -254,7 +254,7 @@ class Node:
         """Check for overload periodically. Messages may queue up while the office is asking its peers."""
         while True:
             if self.host is not None and not self._is_asking:
-                self.port.look_at_backlog()
+                self.port.check_backlog()
             await asyncio.sleep(BACKLOG_CHECK_EVERY_S)
 
     # ---- ControlledNode --------------------------------------------------------------------------
@@ -285,9 +285,9 @@ class Node:
         if role == KeyRole.READING.value and isinstance(cipher, SealingCipher):
             cipher.add_key(Secret(seed))
             return True
-        if role not in {key_role.value for key_role in ON_LEDGER}:
+        if role not in {key_role.value for key_role in LEDGER_KEY_ROLES}:
             return False
-        put(keys.ring_of(KeyRole(role)), self._config.consortium.network, self._config.me, Secret(seed))
+        add_to_ring(keys.ring_of(KeyRole(role)), self._config.consortium.network, self._config.me, Secret(seed))
         return True
 
     def set_keys(self, role: str, changes: Sequence[bytes]) -> bool:
@@ -299,7 +299,7 @@ class Node:
             or any(change != ALL_LOST and len(change) != SEED_BYTES for change in changes)
         ):
             return False
-        replay_changes(ring, simulated_network(config.scenario), self.me, changes)
+        replay_changes(ring, format_simulated_network(config.scenario), self.me, changes)
         return True
 
     def set_schema(self, version: int) -> bool:
@@ -321,7 +321,7 @@ class Node:
         council = self.office.state.council
         motion = None
         for poll in council.polls:
-            if isinstance(content := poll.motion.content, Upgrade) and (law := law_in(content.version)):
+            if isinstance(content := poll.motion.content, Upgrade) and (law := parse_law_version(content.version)):
                 awaited = tuple(
                     member for member in poll.electorate.entitled if not (poll.closed or member in poll.choices)
                 )
@@ -331,7 +331,7 @@ class Node:
         keyless = tuple(
             member.office
             for member in self._config.consortium.current.membership.members
-            if not member.public_key or self.office.keys.is_without(member.office, KeyRole.CONSENSUS)
+            if not member.public_key or self.office.keys.has_revoked_key(member.office, KeyRole.CONSENSUS)
         )
         members = council.constitution.members
         return LawStatus(call, law, since, motion, free_name, members, self._checks.editions, keyless)
@@ -341,7 +341,7 @@ class Node:
         heights = {**self._checks.reported, self.me: self.office.height}
         answering = self._checks.editions.keys() - self._restart.unheard_by if self.port.is_connected else {self.me}
         members = (
-            MemberTold(member, member in answering, heights.get(member))
+            MemberInfo(member, member in answering, heights.get(member))
             for member in self.office.state.council.constitution.members
         )
         return MembersTold(call, self._config.consortium.network, self._config.scenario.consensus.model, tuple(members))
@@ -423,7 +423,9 @@ class Node:
             is_heard=self._restart.is_heard,
             unheard_by=self._restart.unheard_by,
             needed_height=self._restart.needed_height,
-            keyless=next((role.value for role in _SIGNING_ROLES if office.keys.is_without(self._config.me, role)), ""),
+            keyless=next(
+                (role.value for role in _SIGNING_ROLES if office.keys.has_revoked_key(self._config.me, role)), ""
+            ),
         )
 
     def certificate_file(self, right: RightId, on: date, goods: str) -> bytes:
@@ -432,12 +434,12 @@ class Node:
         office = self.host.office
         certificate = office.certify(right, on, goods)
         file = certificate and office.extract(self._config.consortium.network, certificate, right, on)
-        return certificate_text(file) if file else b""
+        return format_certificate(file) if file else b""
 
     def keys_file(self) -> bytes:
         """Return the members and public keys that the office knows."""
         assert self.host is not None
-        return keys_text(keys_known_to(self.host.office, self._config.scenario))
+        return format_keys_file(export_known_keys(self.host.office, self._config.scenario))
 
     def show_end(self, on: date) -> tuple[Event, ...]:
         """Return the events that describe the office's state at the end of a run."""
@@ -495,7 +497,9 @@ class Node:
 
     def figures(self) -> str:
         """Return the metrics in the Prometheus text format."""
-        return exposition(figures_of(self.standing(0), self.port, self.events, has_room=self._has_room))
+        return format_prometheus(
+            collect_node_metrics(self.standing(0), self.port, self.events, has_room=self._has_room)
+        )
 
     # ---- PortOwner -------------------------------------------------------------------------------
 
@@ -510,7 +514,7 @@ class Node:
 
     def records(self) -> int:
         """The `records` field of outgoing frames. A record counts once it is synced and witnessed."""
-        return counted(self._store.last) if self._restart.state is State.VOTING else 0
+        return encode_record_count(self._store.last) if self._restart.state is State.VOTING else 0
 
     def height(self) -> Height:
         """The height of the office's ledger."""
@@ -524,7 +528,7 @@ class Node:
         """Handle a message that is for the node, not for the core."""
         if isinstance(message, Gone):
             members = self._config.consortium.current.membership.offices
-            transfer = leadership_transfer(
+            transfer = build_leadership_transfer(
                 peer, self._config.me, members, self._config.scenario.consensus.model, self.office.status
             )
             if transfer is not None and self.host is not None:

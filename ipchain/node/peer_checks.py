@@ -13,7 +13,7 @@ periodically. So an office knows whether its clock is right before it dates an e
 
 The last report of a peer stays valid while it is unreachable: losing the connection does not make a clock right.
 
-Not here: the bound that the registers put on dates (`ipchain.rights.calendar.latest_day`).
+Not here: the bound that the registers put on dates (`ipchain.rights.calendar.compute_latest_legal_date`).
 """
 
 from bisect import bisect_left, bisect_right
@@ -28,7 +28,7 @@ from ipchain.ledger.block import GENESIS
 from ipchain.names import MINUTE, SECOND, Digest, Height, Micros, OfficeId
 from ipchain.node.host import Port
 from ipchain.node.log import Log
-from ipchain.node.renewals import CORRECT
+from ipchain.node.renewals import CORRECT_HEIGHT_ADVICE
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.last_heard import Recall
 from ipchain.node.wire.node_messages import Gone, PeerReport
@@ -172,7 +172,7 @@ class PeerChecks:
                 f"the consortium file changes a key after block {self._renewed_after:,}, but the highest known block "
                 f"is {highest:,}"
                 + (f", and no answer came from {', '.join(silent)}; start those first" if silent else "")
-                + f". If the height is mistyped, {CORRECT.format(highest)}"
+                + f". If the height is mistyped, {CORRECT_HEIGHT_ADVICE.format(highest)}"
             )
 
     @property

@@ -20,15 +20,15 @@ from ipchain.node.last_heard_file import LastHeardFile
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.storage.store import Store
 from ipchain.node.task_group import run_until_one_ends
-from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader, header_in
+from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader, verify_frame_proof
 from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.node_messages import RecordGiven, RecordWanted, StartHints
 from ipchain.recovery import restart
 
-REST_S: Final = 0.05
+LOOKUP_PAUSE_S: Final = 0.05
 """The pause after each lookup for a peer, so that no peer can keep the disk busy."""
 
-MOST_WAITING: Final = 16
+MAX_QUEUED_RECORDS: Final = 16
 """Queued requests and records; further ones are dropped, and requested again."""
 
 Result = TypeVar("Result")
@@ -86,8 +86,8 @@ class PeerRecovery:
         self._thread = thread
         self._asked_place = 0
         self._timers: asyncio.Queue[restart.SetTimer] = asyncio.Queue()
-        self._wanted: asyncio.Queue[tuple[OfficeId, bytes]] = asyncio.Queue(MOST_WAITING)
-        self._given: asyncio.Queue[bytes] = asyncio.Queue(MOST_WAITING)
+        self._wanted: asyncio.Queue[tuple[OfficeId, bytes]] = asyncio.Queue(MAX_QUEUED_RECORDS)
+        self._given: asyncio.Queue[bytes] = asyncio.Queue(MAX_QUEUED_RECORDS)
         self._was_heard = True
 
     async def run(self) -> None:
@@ -99,7 +99,7 @@ class PeerRecovery:
         """Restore what was heard before this start, and keep it up to date until `close`."""
         self._file = LastHeardFile(folder, self._consortium.current.membership.peers_of(self._node.me))
         for peer, proof in self._file.proofs.items():
-            if header_in(proof, self._consortium, peer) is not None:
+            if verify_frame_proof(proof, self._consortium, peer) is not None:
                 self._node.port.opener.restore_latest(peer, proof)
 
     def heard(self, peer: OfficeId) -> None:
@@ -136,7 +136,9 @@ class PeerRecovery:
     def _on_answer(self, peer: OfficeId, answer: Recalled) -> None:
         if answer.life != self._instances.current:
             return  # it answers another instance, and may be outdated
-        header = header_in(answer.shown, self._consortium, self._node.me) if answer.shown else SignedHeader(0, 0)
+        header = (
+            verify_frame_proof(answer.shown, self._consortium, self._node.me) if answer.shown else SignedHeader(0, 0)
+        )
         if header is None:
             return  # a forged proof is no answer
         records = header.records - 1 if header.records else None
@@ -191,7 +193,7 @@ class PeerRecovery:
             body = await self._in_thread(self._store.find, digest)
             if body is not None:
                 self._node.port.send(peer, RecordGiven(body))
-            await asyncio.sleep(REST_S)
+            await asyncio.sleep(LOOKUP_PAUSE_S)
 
     async def _write_records(self) -> None:
         while True:

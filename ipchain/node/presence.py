@@ -13,7 +13,7 @@ from pathlib import Path
 
 
 @contextmanager
-def present(data: Path) -> Iterator[None]:
+def mark_present(data: Path) -> Iterator[None]:
     """Mark the office of this data folder as present. An unusable folder is left for the store to report."""
     with ExitStack() as locks:
         with suppress(OSError):
@@ -44,7 +44,7 @@ def _locked(folder: Path, operation: int) -> Iterator[None]:
         os.close(descriptor)
 
 
-def data_option(office: str, data: Path) -> str:
+def format_data_option(office: str, data: Path) -> str:
     """Return the `--data` option for a suggested command; empty if this folder is the default."""
     is_default = data.absolute() == Path("network", "offices", office, "data").absolute()
     return "" if is_default else f" --data {shlex.quote(str(data.absolute()))}"

@@ -16,7 +16,7 @@ from ipchain.names import Micros
 from ipchain.node.clock import RunClock
 from ipchain.node.storage.ledger_reader import StoredLedger
 from ipchain.node.storage.store import Store
-from ipchain.recovery.record_kinds import stored
+from ipchain.recovery.record_kinds import encode_for_store
 
 OnWritten = Callable[[BaseException | None], None]
 """Called on the host's loop when a group is durable, or with the error, after which nothing may be sent."""
@@ -113,6 +113,6 @@ class StoreWriter:
 
     def _append(self, records: Sequence[Record]) -> None:
         last_position = self._store.last
-        self._store.append([stored(record) for record in records])
+        self._store.append([encode_for_store(record) for record in records])
         if self._ledger is not None:
             self._ledger.entered(last_position, records)

@@ -3,7 +3,7 @@
 An office has no clock, disk or random source of its own, so its inputs determine its behaviour. The file also holds the
 signatures it made and those it rejected, so a replay needs no keys.
 
-    recorder = recorder_in(folder, ...)     # wrap the keys with `recorder.signer` and `recorder.verifier`
+    recorder = start_recording(folder, ...)     # wrap the keys with `recorder.signer` and `recorder.verifier`
     AsyncOfficeHost(..., recorder=recorder)
 
 A killed process loses at most its last input. A recording is as confidential as the ledger.
@@ -97,7 +97,7 @@ class Recorder:
             self._signed.clear()
             self._wrong.clear()
             return
-        step = Step(now, packed(office_input), digests(effects), tuple(self._signed), tuple(self._wrong))
+        step = Step(now, encode_input(office_input), digest_effects(effects), tuple(self._signed), tuple(self._wrong))
         self._signed.clear()
         self._wrong.clear()
         self._write(step)
@@ -127,7 +127,7 @@ class Recorder:
             self._ended(problem)
 
 
-def recorder_in(
+def start_recording(
     folder: Path,
     scenario: Scenario,
     office: OfficeId,
@@ -194,7 +194,7 @@ class _WatchedVerifier:
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         is_valid = self._verifier.verify(office, purpose, statement, signature)
         if not is_valid:
-            self._wrong.append(question(self._height, office, purpose, statement, signature))
+            self._wrong.append(digest_signature_check(self._height, office, purpose, statement, signature))
         return is_valid
 
     def forged(
@@ -202,7 +202,8 @@ class _WatchedVerifier:
     ) -> tuple[int, ...]:
         forged_indices = self._verifier.forged(purpose, statement, offices, signatures)
         self._wrong += (
-            question(self._height, offices[index], purpose, statement, signatures[index]) for index in forged_indices
+            digest_signature_check(self._height, offices[index], purpose, statement, signatures[index])
+            for index in forged_indices
         )
         return forged_indices
 
@@ -213,12 +214,12 @@ class _WatchedVerifier:
 # ---- as bytes -----------------------------------------------------------------------------------
 
 
-def question(height: Height, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bytes:
+def digest_signature_check(height: Height, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bytes:
     """Return a digest of one signature check; `height` is the block it concerns, 0 for none."""
     return blake2b(encode((height, office, purpose, statement, signature)), digest_size=_DIGEST_BYTES).digest()
 
 
-def digests(effects: Sequence[Effect]) -> tuple[bytes, ...]:
+def digest_effects(effects: Sequence[Effect]) -> tuple[bytes, ...]:
     """Return a digest of each effect, its kind included."""
     return tuple(
         blake2b(encode((type(effect).__name__, effect)), digest_size=_DIGEST_BYTES).digest() for effect in effects
@@ -231,7 +232,7 @@ _REQUESTS: Final[Any] = reduce(or_, (*_VERBS, ReadBarrier, ConfidentialAction, E
 _REQUEST: Final[msgpack.Decoder[Any]] = msgpack.Decoder(_REQUESTS)
 
 
-def packed(office_input: Input) -> bytes:
+def encode_input(office_input: Input) -> bytes:
     """Encode an input as bytes."""
     match office_input:
         case Heard(sender, message):
@@ -249,7 +250,7 @@ def _build_decoder(plugin_messages: tuple[type[Message], ...]) -> msgpack.Decode
     return msgpack.Decoder(reduce(or_, plugin_messages, _MESSAGES))
 
 
-def unpacked(raw: bytes, plugin_messages: tuple[type[Message], ...] = ()) -> Input:
+def decode_input(raw: bytes, plugin_messages: tuple[type[Message], ...] = ()) -> Input:
     """Decode an input, whose message may be one of `plugin_messages`. Raises MsgspecError for anything else."""
     match msgpack.decode(raw):
         case ["heard", str(sender), bytes(message)]:

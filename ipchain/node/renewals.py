@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.consensus.catalogue import proves
 from ipchain.consensus.model import Model
 from ipchain.errors import ComputerError
-from ipchain.identity.key_history import KeyHistory, Renewal, changed
+from ipchain.identity.key_history import KeyHistory, Renewal, apply_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height
 from ipchain.node.keys.event_keys import EventKeys
@@ -20,7 +20,9 @@ from ipchain.office.office import Office
 
 RECENT_BLOCKS: Final = 50
 
-CORRECT: Final = "stop all offices, run 'ipchain consortium renew FILE --after {}', and copy the file to every office"
+CORRECT_HEIGHT_ADVICE: Final = (
+    "stop all offices, run 'ipchain consortium renew FILE --after {}', and copy the file to every office"
+)
 
 
 def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
@@ -48,14 +50,14 @@ def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
             if not _is_proven(office, height):
                 raise ComputerError(
                     f"block {height:,} is signed with a key that the consortium file ends "
-                    f"after block {end_heights[-1]:,}; " + CORRECT.format(office.height)
+                    f"after block {end_heights[-1]:,}; " + CORRECT_HEIGHT_ADVICE.format(office.height)
                 )
 
 
 def _apply_renewals(history: KeyHistory, renewals: Sequence[Renewal]) -> KeyHistory:
     """Apply the renewals to a key history, ignoring any that it already has or does not allow."""
     for renewal in renewals:
-        history, _ = changed(history, renewal.signed, renewal.after, renewal.after + 1)
+        history, _ = apply_key_change(history, renewal.signed, renewal.after, renewal.after + 1)
     return history
 
 

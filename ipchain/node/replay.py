@@ -19,20 +19,20 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Effect
 from ipchain.errors import EncodingError, UsageError
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import forged_one_by_one
+from ipchain.identity.keys import find_forged_one_by_one
 from ipchain.names import Height, Micros, OfficeId, Signature
-from ipchain.node.host import Input, give
-from ipchain.node.keys.event_keys import unpacked as unpacked_keys
-from ipchain.node.recording import Opening, Step, digests, question, read, unpacked
-from ipchain.node.storage.record_codec import restored
-from ipchain.node.wire.kinds import kinds_of
+from ipchain.node.host import Input, deliver_input
+from ipchain.node.keys.event_keys import unpack_event_keys as unpacked_keys
+from ipchain.node.recording import Opening, Step, decode_input, digest_effects, digest_signature_check, read
+from ipchain.node.storage.record_codec import decode_stored_record
+from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
-from ipchain.recovery.new_store import continuing
-from ipchain.scenario.files import ScenarioText, in_code
-from ipchain.scenario.loader import load, load_as_played
+from ipchain.recovery.new_store import configure_for_new_store
+from ipchain.scenario.files import ScenarioText, make_source_from_code
+from ipchain.scenario.loader import load, load_as_recorded
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_setup import config_at_start, office_configs
+from ipchain.scenario_driver.office_setup import build_office_configs, build_start_config
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,16 +80,16 @@ def replay(path: Path, model: str = "") -> Replayed:
     except (MsgspecError, EncodingError, KeyError) as error:
         raise UsageError(f"{path} is damaged in its opening: {error}") from error
     inputs = effects = 0
-    message_types = tuple(kind.message for kind in kinds_of(scenario.consensus.name))
+    message_types = tuple(kind.message for kind in list_message_kinds(scenario.consensus.name))
     for number, step in enumerate(chain([first_step], steps), 1):
         if number > 1:
             recorded_keys.remember(step)
         try:
-            office_input = unpacked(step.input, message_types)
+            office_input = decode_input(step.input, message_types)
         except (MsgspecError, EncodingError) as error:
             raise UsageError(f"{path} is damaged at input {number:,}: {error}") from error
-        replayed_effects = give(office, step.at, office_input)
-        position = _find_first_difference(step.effects, digests(replayed_effects))
+        replayed_effects = deliver_input(office, step.at, office_input)
+        position = _find_first_difference(step.effects, digest_effects(replayed_effects))
         if position is not None:
             return Replayed(
                 opening,
@@ -115,11 +115,11 @@ def _find_first_difference(recorded: Sequence[bytes], replayed: Sequence[bytes])
 def _load_scenario(opening: Opening, model: str) -> Scenario:
     """Load the recorded scenario. A recording has no code, so plugins come from the working folder, if allowed."""
     name, source = opening.scenario_name, opening.scenario_source
-    scenario_source = structs.replace(in_code(source), name=name, path=name)
+    scenario_source = structs.replace(make_source_from_code(source), name=name, path=name)
     if b"\nplugins:" in source:
         recorded = load(scenario_source, allow_large=True)
     else:
-        recorded = load_as_played(ScenarioText(name, name, source, allow_large=True))
+        recorded = load_as_recorded(ScenarioText(name, name, source, allow_large=True))
     if not model:
         return recorded
     variant = load(scenario_source, overrides=(f"consensus.model={model}",), allow_large=True).consensus
@@ -130,7 +130,7 @@ def _load_scenario(opening: Opening, model: str) -> Scenario:
 
 def _build_office(opening: Opening, scenario: Scenario, recorded_keys: "_RecordedSigner") -> Office:
     signers = dict.fromkeys((office.code for office in scenario.offices), recorded_keys)
-    office_config = office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
+    office_config = build_office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
     if opening.keys:
         event_keys = unpacked_keys(opening.keys, KeyRing(recorded_keys, recorded_keys))
         office_config = replace(
@@ -146,13 +146,13 @@ def _build_office(opening: Opening, scenario: Scenario, recorded_keys: "_Recorde
             ring=KeyRing(recorded_keys, recorded_keys),
             consensus_ring=KeyRing(recorded_keys, recorded_keys),
         )
-    office_config = continuing(
+    office_config = configure_for_new_store(
         office_config, MODELS[scenario.consensus.model], opening.first_number, opening.store_height
     )
     if not opening.votes:
         office_config = replace(office_config, make_core=MODELS[scenario.consensus.model].learner)
-    office_config = config_at_start(
-        office_config, scenario.seed, opening.life, [restored(body) for body in opening.records]
+    office_config = build_start_config(
+        office_config, scenario.seed, opening.life, [decode_stored_record(body) for body in opening.records]
     )
     return (
         DeferredExecutionOffice(office_config, opening.executes_after_us)
@@ -170,13 +170,13 @@ class _RecordedVerifier:
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """The recorded result."""
-        return question(self._height, office, purpose, statement, signature) not in self._wrong
+        return digest_signature_check(self._height, office, purpose, statement, signature) not in self._wrong
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """The recorded results."""
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "_RecordedVerifier":
         """The verifier for another height."""

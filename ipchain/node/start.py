@@ -24,15 +24,15 @@ from ipchain.node.log import Log
 from ipchain.node.node import Node
 from ipchain.node.peer_checks import ClockWasSet
 from ipchain.node.peer_recovery import StoreRepaired, StoreRolledBack
-from ipchain.node.renewals import CORRECT
+from ipchain.node.renewals import CORRECT_HEIGHT_ADVICE
 from ipchain.node.storage.errors import RecordDamaged, StorageStopped
 from ipchain.node.storage.opening import OpenedStore, create_store, open_store
 from ipchain.office.office import ReplayMismatch
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.scenario.data.law_editions import edition_of
+from ipchain.scenario.data.law_editions import get_edition
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
-TURN_S: Final = 0.0001
+SWITCH_INTERVAL_S: Final = 0.0001
 """The thread switch interval. With the default of 5 ms, a write beside a busy office takes 50 ms instead of 15."""
 
 
@@ -40,7 +40,7 @@ TURN_S: Final = 0.0001
 def configure_process() -> Iterator[None]:
     """Tune thread switching and garbage collection for a process that runs only one node; restore both afterwards."""
     previous_interval = sys.getswitchinterval()
-    sys.setswitchinterval(TURN_S)
+    sys.setswitchinterval(SWITCH_INTERVAL_S)
     try:
         with gc_reduced():
             yield
@@ -104,14 +104,14 @@ async def _run_once(
     except ReplayMismatch as error:
         why = (
             f"block {error.height} replays to another state under the consortium file's law "
-            f"({edition_of(config.scenario.law)}) and rules; use the consortium file that this ledger began with"
+            f"({get_edition(config.scenario.law)}) and rules; use the consortium file that this ledger began with"
         )
         renewals = config.keys.renewals if config.keys else ()
         if renewals and renewals[-1].after < error.height:
             after = renewals[-1].after
             why = (
                 f"the consortium file changes a key after block {after}; if the ledger was longer by then, "
-                f"{CORRECT.format('LAST-BLOCK')}. Otherwise, {why}"
+                f"{CORRECT_HEIGHT_ADVICE.format('LAST-BLOCK')}. Otherwise, {why}"
             )
         log.note("failed", error=type(error).__name__, why=why)
         raise ComputerError(why) from error

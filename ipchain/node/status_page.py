@@ -12,16 +12,16 @@ from typing import Final, Literal, NamedTuple
 
 from ipchain.errors import ComputerError
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.broker.expiry import RENEW, Expiry
+from ipchain.node.broker.expiry import RENEWAL_ADVICE, Expiry
 from ipchain.node.control_messages import NodeStatus
-from ipchain.node.listening import ACCEPTS_A_TURN, Connections, let_many_wait, stop_listening
+from ipchain.node.listening import ACCEPTS_PER_TURN, ConnectionLimiter, extend_backlog, stop_listening
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.recovery.restart import State
 
 Labels = Mapping[str, str]
 
 
-class Figure(NamedTuple):
+class PrometheusMetric(NamedTuple):
     """A metric with its values by label."""
 
     name: str
@@ -40,7 +40,9 @@ _NO_LABELS: Final[Labels] = {}
 _ESCAPES: Final = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})
 
 
-def figures_of(status: NodeStatus, port: MqttPort, events: Counter[str], *, has_room: bool) -> tuple[Figure, ...]:
+def collect_node_metrics(
+    status: NodeStatus, port: MqttPort, events: Counter[str], *, has_room: bool
+) -> tuple[PrometheusMetric, ...]:
     """Collect all metrics of a node."""
 
     def single(value: int) -> tuple[tuple[Labels, int]]:
@@ -51,38 +53,40 @@ def figures_of(status: NodeStatus, port: MqttPort, events: Counter[str], *, has_
     event_counts = [({"event": kind}, count) for kind, count in events.items()]
     unsendable = [({"kind": kind}, count) for kind, count in port.unsendable.items()]
     return (
-        Figure("height", "gauge", "Blocks on the ledger of this office.", single(status.height)),
-        Figure("round", "gauge", "Term or view of its core.", single(status.round)),
-        Figure("waiting_entries", "gauge", "Entries that are not on the ledger.", single(status.waiting)),
-        Figure("may_vote", "gauge", "0 in quarantine.", single(status.may_vote)),
-        Figure("connected", "gauge", "1 while connected to the broker.", single(port.is_connected)),
-        Figure("heard", "gauge", "1 while enough peers accept its messages.", single(status.is_heard)),
-        Figure(
+        PrometheusMetric("height", "gauge", "Blocks on the ledger of this office.", single(status.height)),
+        PrometheusMetric("round", "gauge", "Term or view of its core.", single(status.round)),
+        PrometheusMetric("waiting_entries", "gauge", "Entries that are not on the ledger.", single(status.waiting)),
+        PrometheusMetric("may_vote", "gauge", "0 in quarantine.", single(status.may_vote)),
+        PrometheusMetric("connected", "gauge", "1 while connected to the broker.", single(port.is_connected)),
+        PrometheusMetric("heard", "gauge", "1 while enough peers accept its messages.", single(status.is_heard)),
+        PrometheusMetric(
             "certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", single(status.certificate_expires_s)
         ),
-        Figure("has_room", "gauge", "0 when the disk has little room left.", single(has_room)),
-        Figure("deposits_whole", "gauge", "0 while a deposit is missing or damaged.", single(not status.deposits)),
-        Figure("keeps_up", "gauge", "0 while overloaded.", single(port.keeps_up)),
-        Figure("echo_us", "gauge", "Round trip to the broker in microseconds.", single(port.round_us)),
-        Figure("waiting_messages", "gauge", "Messages that wait to be dealt with.", single(port.waiting)),
-        Figure("connections_total", "counter", "How often it connected.", single(port.connections)),
-        Figure("events_total", "counter", "What happened, by kind of event.", event_counts),
-        Figure("refused_frames_total", "counter", "Rejected frames, by reason and sender.", refused),
-        Figure("dropped_messages_total", "counter", "Messages dropped from a full inbox.", dropped),
-        Figure("unsaid_frames_total", "counter", "Frames dropped from a full outbox.", single(port.unsaid)),
-        Figure("unsendable_messages_total", "counter", "Messages beyond the limits of the wire.", unsendable),
+        PrometheusMetric("has_room", "gauge", "0 when the disk has little room left.", single(has_room)),
+        PrometheusMetric(
+            "deposits_whole", "gauge", "0 while a deposit is missing or damaged.", single(not status.deposits)
+        ),
+        PrometheusMetric("keeps_up", "gauge", "0 while overloaded.", single(port.keeps_up)),
+        PrometheusMetric("echo_us", "gauge", "Round trip to the broker in microseconds.", single(port.round_us)),
+        PrometheusMetric("waiting_messages", "gauge", "Messages that wait to be dealt with.", single(port.waiting)),
+        PrometheusMetric("connections_total", "counter", "How often it connected.", single(port.connections)),
+        PrometheusMetric("events_total", "counter", "What happened, by kind of event.", event_counts),
+        PrometheusMetric("refused_frames_total", "counter", "Rejected frames, by reason and sender.", refused),
+        PrometheusMetric("dropped_messages_total", "counter", "Messages dropped from a full inbox.", dropped),
+        PrometheusMetric("unsaid_frames_total", "counter", "Frames dropped from a full outbox.", single(port.unsaid)),
+        PrometheusMetric("unsendable_messages_total", "counter", "Messages beyond the limits of the wire.", unsendable),
     )
 
 
-def exposition(metrics: Iterable[Figure]) -> str:
+def format_prometheus(metrics: Iterable[PrometheusMetric]) -> str:
     """Format metrics in the text format of Prometheus, version 0.0.4."""
     return "".join(f"{line}\n" for metric in metrics for line in _format_metric(metric))
 
 
-def ailment(status: NodeStatus) -> str:
+def describe_health_problem(status: NodeStatus) -> str:
     """Say why the office is unhealthy; empty if it is healthy."""
     if status.certificate_expires_s and (expiry := Expiry.at_second(status.certificate_expires_s)).has_passed:
-        return f"its TLS certificate {expiry}; {RENEW}, and copy the new one to the office"
+        return f"its TLS certificate {expiry}; {RENEWAL_ADVICE}, and copy the new one to the office"
     if status.disagreement:
         return status.disagreement
     if not status.has_room:
@@ -107,7 +111,7 @@ def ailment(status: NodeStatus) -> str:
     return status.deposits
 
 
-def _format_metric(metric: Figure) -> Iterator[str]:
+def _format_metric(metric: PrometheusMetric) -> Iterator[str]:
     yield f"# HELP ipchain_{metric.name} {metric.help}"
     yield f"# TYPE ipchain_{metric.name} {metric.kind}"
     for labels, value in metric.values:
@@ -141,16 +145,16 @@ class StatusPage:
         self._figures = figures
         self._ailment = ailment
         self._fail = fail
-        self._connections = Connections(_MAX_CLIENTS)
+        self._connections = ConnectionLimiter(_MAX_CLIENTS)
         self._server: asyncio.Server | None = None
 
     async def open(self, port: int) -> int:
         """Listen on this port, or on one that the system chooses if it is 0. Returns the port. Raises ComputerError."""
         try:
             self._server = await asyncio.start_server(
-                self._serve, ADDRESS, port, limit=_MAX_REQUEST_BYTES, backlog=ACCEPTS_A_TURN
+                self._serve, ADDRESS, port, limit=_MAX_REQUEST_BYTES, backlog=ACCEPTS_PER_TURN
             )
-            let_many_wait(self._server)
+            extend_backlog(self._server)
         except (OSError, OverflowError) as error:
             why = getattr(error, "strerror", "") or error
             raise ComputerError(f"cannot open the status page on port {port}: {why}") from error

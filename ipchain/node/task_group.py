@@ -15,12 +15,12 @@ async def run_until_one_ends(*coroutines: Coroutine[None, None, None]) -> None:
         await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         ended = [task for task in tasks if task.done()]
     finally:
-        await end(tasks)
+        await cancel_and_wait(tasks)
     for task in ended:
         task.result()
 
 
-async def end(tasks: Iterable[asyncio.Future[None]]) -> None:
+async def cancel_and_wait(tasks: Iterable[asyncio.Future[None]]) -> None:
     """Cancel tasks and wait for them, ignoring their results.
 
     Cancellation is repeated: before Python 3.12, `asyncio.wait_for`, which the MQTT client uses, swallows a

@@ -16,7 +16,7 @@ from ipchain.ledger.transaction import Endorsements
 from ipchain.names import OfficeId
 from ipchain.office.endorsements import Endorsed
 from ipchain.rights.actions import Action, encode_action
-from ipchain.rights.confidential_action import ConfidentialAction, about
+from ipchain.rights.confidential_action import ConfidentialAction, encode_binding
 from ipchain.rights.legal_profile import Term
 
 
@@ -71,7 +71,7 @@ def deposit_request(
     return DepositRequest(*encode_action(action), tuple(readers), text, Terms(lengths[0], lengths[1], bool(code)), code)
 
 
-def sealed(
+def seal_confidential_request(
     request: ConfidentialRequest, reference: str, cipher: TextCipher, *, is_new: bool = True
 ) -> ConfidentialAction | Endorsed:
     """Encrypt the text for its readers, or keep it as a deposit. Returns the action that goes on the ledger.
@@ -85,7 +85,7 @@ def sealed(
 
 
 def _seal_text(request: ConfidentialRequest, reference: str, cipher: TextCipher, *, is_new: bool) -> ConfidentialAction:
-    bound_to = about(cipher.office, reference, request.verb, request.action)
+    bound_to = encode_binding(cipher.office, reference, request.verb, request.action)
     if not isinstance(request, DepositRequest):
         return ConfidentialAction(request.verb, request.action, cipher.seal(bound_to, request.readers, request.text))
     contents = DepositContents(Opening(request.text, cipher.salt()), request.code)

@@ -35,9 +35,9 @@ RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
 EVICT_EVERY: Final = 1024
 """The interval, in blocks, at which an office evicts the shared results that are this many blocks old."""
 
-MOST_RESULTS: Final = 5_000
-"""With more shared results, as large blocks bring, only those of the newest `FEW_BLOCKS` stay."""
-FEW_BLOCKS: Final = 16
+MAX_SHARED_RESULTS: Final = 5_000
+"""With more shared results, as large blocks bring, only those of the newest `BLOCKS_KEPT_WHEN_FULL` stay."""
+BLOCKS_KEPT_WHEN_FULL: Final = 16
 
 
 @replaceable
@@ -54,8 +54,8 @@ class SharedExecution(Struct):
 
     def make_room(self, height: Height) -> None:
         """Evict early if there are too many results. Call it when an office has committed the block at `height`."""
-        if len(self.executions.rights) > MOST_RESULTS and height - FEW_BLOCKS > self.evicted_below:
-            self.evict(height - FEW_BLOCKS)
+        if len(self.executions.rights) > MAX_SHARED_RESULTS and height - BLOCKS_KEPT_WHEN_FULL > self.evicted_below:
+            self.evict(height - BLOCKS_KEPT_WHEN_FULL)
 
     def evict(self, below: Height) -> None:
         """Drop the results below this height, and the cached fields of their blocks."""

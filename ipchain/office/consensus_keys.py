@@ -27,7 +27,7 @@ from ipchain.consensus.safety_kernel import HaltingCore
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.block import Batch
-from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, ConsensusVerifier, KeysUsed
+from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, ConsensusVerifier, KeyRecordingVerifier
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
@@ -59,8 +59,10 @@ class ConsensusKeys:
 
     def trace_vote_keys(self, height: Height, batch: Batch, proof: Proof | None, epochs: Epochs) -> Sequence[Effect]:
         """Report the keys of the votes that decided a block. It matters once a consensus key has changed."""
-        keys_used = KeysUsed(self._first, self.keys)
-        if not proves(proof, height - epochs.base_of(height), batch.digest, epochs.roster.at(height - 1), keys_used):
+        keys_used = KeyRecordingVerifier(self._first, self.keys)
+        if not proves(
+            proof, height - epochs.find_base_height(height), batch.digest, epochs.roster.at(height - 1), keys_used
+        ):
             return NOTHING
         keys = tuple((office, key.hex()) for office, key in sorted(keys_used.seen.items()))
         return (Observe(VotesCounted(self.signer.office, height, keys)),)
@@ -123,7 +125,7 @@ class KeyedCore:
         return self._core.status
 
 
-def changed_consensus_keys(state_events: Sequence[StateEvent], keys: KeyRegistry) -> Mapping[OfficeId, bytes]:
+def find_changed_consensus_keys(state_events: Sequence[StateEvent], keys: KeyRegistry) -> Mapping[OfficeId, bytes]:
     """Return the consensus keys that a block changed, valid from the next epoch. Empty bytes mean no key."""
     return {
         event.change.office: keys.consensus_key(event.change.office, event.from_height) or b""

@@ -13,11 +13,18 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.identity.confidential import DepositContents, DepositKey, Fingerprint, Opening, TextCipher, Unread
+from ipchain.identity.confidential import (
+    DepositContents,
+    DepositKey,
+    Fingerprint,
+    Opening,
+    TextCipher,
+    UnreadableReason,
+)
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.office.office import Office
-from ipchain.rights.confidential_action import confidential_contents_of
+from ipchain.rights.confidential_action import find_confidential_contents
 from ipchain.rights.view import EntryAt
 
 NoContents = Literal["no-contents"]
@@ -42,14 +49,14 @@ class Disclosure(Struct, frozen=True, array_like=True, tag=13):
 
 def read_confidential(
     office: Office, cipher: TextCipher, entered_by: OfficeId, reference: str, code: str | None = None
-) -> Disclosure | Unread | NoContents | Withheld:
+) -> Disclosure | UnreadableReason | NoContents | Withheld:
     """Read the contents of an entry in the office's own copy of the ledger. A `code` must be that of a deposit."""
-    entry = entry_with_contents(office, entered_by, reference)
-    bound = None if entry is None else confidential_contents_of(entry)
+    entry = find_confidential_entry(office, entered_by, reference)
+    bound = None if entry is None else find_confidential_contents(entry)
     if entry is None or bound is None:
         return NO_CONTENTS
     if isinstance(bound.contents, Fingerprint):
-        opened: Opening | Unread | Withheld = _from_vault(office, cipher, (entered_by, reference), code)
+        opened: Opening | UnreadableReason | Withheld = _read_from_vault(office, cipher, (entered_by, reference), code)
         if isinstance(opened, Opening) and not cipher.fits(bound.about, bound.contents, opened):
             return "not-as-committed"
     else:
@@ -78,19 +85,19 @@ def erase_unentered(office: Office, cipher: TextCipher) -> None:
             del cipher.vault[entered_by, reference]
 
 
-def _from_vault(office: Office, cipher: TextCipher, key: DepositKey, code: str | None) -> Opening | Withheld:
-    if fault := _why_withheld(office, cipher, key):
+def _read_from_vault(office: Office, cipher: TextCipher, key: DepositKey, code: str | None) -> Opening | Withheld:
+    if fault := _find_withholding_reason(office, cipher, key):
         return fault
     contents = cipher.vault.get(key)
     deposit = office.registers.deposits[key]
     if contents is None:
         return "not-held"
-    if code is None or not deposit.asks_code_at(cipher.office):
+    if code is None or not deposit.requires_code_at(cipher.office):
         return contents.opening
     return contents.opening if contents.code and compare_digest(contents.code.encode(), code.encode()) else "wrong-code"
 
 
-def _why_withheld(office: Office, cipher: TextCipher, key: DepositKey) -> Withheld | None:
+def _find_withholding_reason(office: Office, cipher: TextCipher, key: DepositKey) -> Withheld | None:
     erase_due(office, cipher)
     deposits = office.registers.deposits
     if key not in deposits:
@@ -107,12 +114,12 @@ def check_disclosure(
 
     A kept disclosure replaces a damaged copy, whose access code stays unless `code` gives a new one.
     """
-    bound = confidential_contents_of(disclosure.entry)
+    bound = find_confidential_contents(disclosure.entry)
     if bound is None:
         return NO_CONTENTS
     content = disclosure.entry.content
     key = (content.office, content.reference)
-    local_entry = entry_with_contents(office, *key)
+    local_entry = find_confidential_entry(office, *key)
     deposit = office.registers.deposits.get(key)
     # Of another ledger's deposit the office has only the commitment, which binds the entry's action too.
     is_copied = isinstance(bound.contents, Fingerprint) and deposit and deposit.commitment == bound.contents.commitment
@@ -122,24 +129,24 @@ def check_disclosure(
         return "another-text"
     if not isinstance(bound.contents, Fingerprint):
         return ""
-    fault = _why_withheld(office, cipher, key)
+    fault = _find_withholding_reason(office, cipher, key)
     if keep and fault is None:
         stored = cipher.vault.get(key)
         if code or stored is None or stored.opening != disclosure.opening:
             access_code = ""
-            if office.registers.deposits[key].asks_code_at(cipher.office):
+            if office.registers.deposits[key].requires_code_at(cipher.office):
                 access_code = code or (stored.code if stored else "")
             cipher.vault[key] = DepositContents(disclosure.opening, access_code)
     return fault if fault is not None and (keep or fault == "unknown-deposit") else ""
 
 
-def entries_with_contents(office: Office) -> Iterator[SignedTransaction]:
+def list_confidential_entries(office: Office) -> Iterator[SignedTransaction]:
     """Yield every entry with confidential contents on the office's ledger, in order, including refused ones."""
     for position in office.registers.confidential_entries.values():
         yield _read_entry(office, position)
 
 
-def entry_with_contents(office: Office, entered_by: OfficeId, reference: str) -> SignedTransaction | None:
+def find_confidential_entry(office: Office, entered_by: OfficeId, reference: str) -> SignedTransaction | None:
     """Return the entry with confidential contents under this reference; None if the office's ledger has none."""
     position = office.registers.confidential_entries.get((entered_by, reference))
     return None if position is None else _read_entry(office, position)

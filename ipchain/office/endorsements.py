@@ -22,19 +22,19 @@ from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import Endorsements
 from ipchain.names import Digest, Height, OfficeId
 from ipchain.rights.actions import ALL_VERBS
-from ipchain.rights.confidential_action import confidential_action_in
+from ipchain.rights.confidential_action import decode_confidential_action
 
-PURPOSE: Final = "endorsement"
+ENDORSEMENT_PURPOSE: Final = "endorsement"
 
 NOT_ENDORSED: Final = "not-endorsed"
 
 REFOUND: Final = "refound"
 """The verb of a `Refounding`."""
 
-SENT: Final = {"title": "move", "licence": "recognise"}
+ACT_BY_PACKET_KIND: Final = {"title": "move", "licence": "recognise"}
 """The name of the act that sends each kind of packet to a linked ledger."""
 
-ACTS: Final = tuple(sorted({*ALL_VERBS, *SENT.values()} - {"answer", "import"}))
+ENDORSABLE_ACTS: Final = tuple(sorted({*ALL_VERBS, *ACT_BY_PACKET_KIND.values()} - {"answer", "import"}))
 """The acts for which the settings can require endorsements. Answers and imports of existing rights never need any."""
 
 
@@ -61,10 +61,10 @@ class Refounding(Struct, frozen=True, array_like=True, tag=443):
     members: tuple[OfficeId, ...]
 
 
-def statement(office: OfficeId, reference: str, verb: str, payload: bytes) -> bytes:
+def encode_endorsed_statement(office: OfficeId, reference: str, verb: str, payload: bytes) -> bytes:
     """Encode the statement that an endorser signs. It leaves out a confidential text, which is encrypted later."""
     try:
-        envelope = confidential_action_in(payload)
+        envelope = decode_confidential_action(payload)
     except EncodingError:
         envelope = None
     return encode((office, reference, verb, payload if envelope is None else envelope.action))
@@ -85,15 +85,17 @@ class Endorsers:
     ) -> int:
         """Count the eligible offices whose endorsement is valid at this height. The submitting `office` counts too."""
         signers = {office}
-        message = statement(office, reference, request.verb, request.payload)
+        message = encode_endorsed_statement(office, reference, request.verb, request.payload)
         if self._verifier is not None and digest(message) not in self._spent:
             verifier = self._verifier.about(height)
             # Verify one signature per office, so that an entry cannot cause more work.
             for signer, signature in dict(request.endorsements).items():
-                if signer in eligible and self._keys.signed_at(height, verifier, signer, PURPOSE, message, signature):
+                if signer in eligible and self._keys.signed_at(
+                    height, verifier, signer, ENDORSEMENT_PURPOSE, message, signature
+                ):
                     signers.add(signer)
         return len(signers.intersection(eligible))
 
     def spend(self, office: OfficeId, reference: str, request: Endorsed) -> None:
         """Use up the endorsements of an executed request, so that they count for no other entry."""
-        self._spent.add(digest(statement(office, reference, request.verb, request.payload)))
+        self._spent.add(digest(encode_endorsed_statement(office, reference, request.verb, request.payload)))

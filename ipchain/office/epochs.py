@@ -46,14 +46,14 @@ class Epochs:
         """The height of each refounding: a block that replaced the members under the emergency clause."""
         return tuple(self._base_heights[1:])
 
-    def base_of(self, height: Height) -> Height:
+    def find_base_height(self, height: Height) -> Height:
         """Return the height of the last refounding below `height`; 0 if there is none."""
         return max((base for base in self._base_heights if base < height), default=0)
 
     def begins(self, height: Height) -> Height:
         """Return the first height of the epoch that a change in the block at `height` starts. Requires `next_epoch`."""
         assert self._next_epoch is not None
-        base = self.base_of(height)
+        base = self.find_base_height(height)
         return base + self._next_epoch(height - base)
 
     def refound(self, height: Height, members: tuple[OfficeId, ...]) -> None:

@@ -5,7 +5,7 @@ statements they received, called *notes*. An office that finds two conflicting o
 per offender and offence, which bounds the traffic that an offender can cause.
 
 The exchange costs messages, so it runs only in scenarios with Byzantine offices. An office keeps the newest
-`MOST_NOTES` statements and sends at most `MOST_TOLD` in one message.
+`MAX_STORED_NOTES` statements and sends at most `MAX_NOTES_PER_MESSAGE` in one message.
 
 Not here: what counts as evidence (`ipchain.consensus.evidence`), and sanctions, which the members decide.
 """
@@ -29,11 +29,11 @@ from ipchain.office.state import Request
 from ipchain.trace import Rejected
 from ipchain.trace.events import EvidenceHeld
 
-COMPARE: Final = "vigilance:compare"
-COMPARE_US: Final[Micros] = 5 * SECOND
+COMPARE_TIMER: Final = "vigilance:compare"
+COMPARE_EVERY_US: Final[Micros] = 5 * SECOND
 
-MOST_NOTES: Final = 20_000
-MOST_TOLD: Final = 1_000
+MAX_STORED_NOTES: Final = 20_000
+MAX_NOTES_PER_MESSAGE: Final = 1_000
 
 PROVES_NOTHING: Final = "proves-nothing"
 
@@ -44,7 +44,7 @@ class Notes(Struct, frozen=True, array_like=True, gc=False, tag=17):
     heard: tuple[Heard, ...]
 
 
-def current_members(settings: Settings, office: Office) -> MembersRef:
+def find_current_members(settings: Settings, office: Office) -> MembersRef:
     """Return the members that decide this office's next block, as signed statements refer to them."""
     roster = office.roster
     height = office.height
@@ -63,7 +63,7 @@ class EquivocationDetector:
         self._message_table = model_of(settings).message_table
         self._verifier = verifier
         self._members_height = office.height
-        self._members = current_members(settings, office)
+        self._members = find_current_members(settings, office)
         self._notes: OrderedDict[tuple[OfficeId, Asked], Heard] = OrderedDict()
         self._unsent_notes: list[Heard] = []
         self._accused: set[tuple[OfficeId, str]] = set()
@@ -77,12 +77,12 @@ class EquivocationDetector:
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start or restart. Notes are not persisted."""
-        return [*self._office.start(now), SetTimer(COMPARE, COMPARE_US)]
+        return [*self._office.start(now), SetTimer(COMPARE_TIMER, COMPARE_EVERY_US)]
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Handle notes and evidence; inspect other messages and pass them to the office."""
         if type(message) is Notes:
-            return [effect for note in message.heard[:MOST_TOLD] for effect in self._check_statement(note)]
+            return [effect for note in message.heard[:MAX_NOTES_PER_MESSAGE] for effect in self._check_statement(note)]
         if type(message) is Evidence:
             return self._receive_evidence(sender, message)
         evidence_effects = self._inspect(sender, message)
@@ -95,13 +95,13 @@ class EquivocationDetector:
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Broadcast the new notes, or pass the timer to the office."""
-        if timer != COMPARE:
+        if timer != COMPARE_TIMER:
             return self._office.timeout(now, timer)
-        next_timer = SetTimer(COMPARE, COMPARE_US)
+        next_timer = SetTimer(COMPARE_TIMER, COMPARE_EVERY_US)
         if not self._unsent_notes:
             return (next_timer,)
 
-        notes = tuple(self._unsent_notes[:MOST_TOLD])
+        notes = tuple(self._unsent_notes[:MAX_NOTES_PER_MESSAGE])
         self._unsent_notes = []
         return (Broadcast(Notes(notes)), next_timer)
 
@@ -115,7 +115,7 @@ class EquivocationDetector:
 
         if self._members_height != self._office.height:
             self._members_height = self._office.height
-            self._members = current_members(self._settings, self._office)
+            self._members = find_current_members(self._settings, self._office)
         try:
             statement = kind.signs(message, self._members)
         except (TypeError, ValueError, OverflowError):
@@ -135,7 +135,7 @@ class EquivocationDetector:
         if is_from_signer and key not in self._notes:
             self._unsent_notes.append(note)
         earlier_note = self._notes.setdefault(key, note)
-        if len(self._notes) > MOST_NOTES:
+        if len(self._notes) > MAX_STORED_NOTES:
             self._notes.popitem(last=False)
         if earlier_note.statement == note.statement or self._is_already_proven(note.office, subject):
             return NOTHING

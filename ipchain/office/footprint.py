@@ -104,7 +104,7 @@ class StoreSize:
         self._meter.add_all(moments, self._office, growth_bytes)
 
 
-def count_store(meter: Meter | None, office: OfficeId, records: Sequence[Record], end: Micros) -> None:
+def measure_store_growth(meter: Meter | None, office: OfficeId, records: Sequence[Record], end: Micros) -> None:
     """Record on the meter how the store grew during a live run that is over.
 
     Each record is counted at the time of the next block, and those after the last block at the time of that block.

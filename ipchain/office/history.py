@@ -141,6 +141,6 @@ class CoreRecords(Sequence[Record]):
         return self._records[self._indexes[index]]
 
 
-def blocks_of(records: Sequence[Record]) -> tuple[BlockRecord, ...]:
+def list_block_records(records: Sequence[Record]) -> tuple[BlockRecord, ...]:
     """Return the block records among the records of a disk."""
     return tuple(record for record in records if isinstance(record, BlockRecord))

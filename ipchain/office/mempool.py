@@ -10,21 +10,21 @@ from typing import Final
 
 from ipchain.errors import EncodingError
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
-from ipchain.identity.key_changes import change_of_act, decode_key_act
+from ipchain.identity.key_changes import decode_key_act, to_signed_change
 from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.keys import Verifier
 from ipchain.ledger.block import Batch
 from ipchain.ledger.digest_set import DigestSet
-from ipchain.ledger.key_registry import KEY_UNKNOWN, KeyRegistry, brings_its_key
+from ipchain.ledger.key_registry import KEY_UNKNOWN, KeyRegistry, is_signed_with_its_new_key
 from ipchain.ledger.transaction import SignedTransaction, Transaction, is_signed_by_its_office
 from ipchain.names import Digest, Height, Micros, OfficeId
 
 CAPACITY = 100_000
 
-MOST_EARLY: Final = 256
+MAX_EARLY_ENTRIES: Final = 256
 """How many entries may wait for their key to appear on this replica's ledger. Anybody can forge such entries."""
 
-MOST_BODY_BYTES: Final = 32 * 1024
+MAX_BODY_BYTES: Final = 32 * 1024
 """The size limit of an entry. An entry too large for any message would block all proposals of its office."""
 
 BATCH_BYTES: Final = 160 * 1024
@@ -119,7 +119,7 @@ class Mempool:
         digest = entry.digest
         if digest in self._waiting or digest in self._settled:
             return KNOWN
-        if len(entry.body) > MOST_BODY_BYTES:
+        if len(entry.body) > MAX_BODY_BYTES:
             return TOO_LONG
 
         fault = "" if is_proven else _check_signature(entry, self._verifier)
@@ -134,7 +134,7 @@ class Mempool:
         if fault:
             if fault == KEY_UNKNOWN:
                 self._early[digest] = entry
-                if len(self._early) > MOST_EARLY:
+                if len(self._early) > MAX_EARLY_ENTRIES:
                     del self._early[next(iter(self._early))]
             return fault
         if len(self._waiting) >= self._capacity:
@@ -283,7 +283,7 @@ class Mempool:
             return key_fault
 
         try:
-            signed_change = change_of_act(decode_key_act(content.kind, content.payload))
+            signed_change = to_signed_change(decode_key_act(content.kind, content.payload))
         except EncodingError:
             return UNREADABLE
         _, refusal = keys.judge(signed_change, keys.height + 1)
@@ -292,7 +292,7 @@ class Mempool:
             return ""
         if refusal:
             return refusal
-        return "" if brings_its_key(content, signed_change) else key_fault
+        return "" if is_signed_with_its_new_key(content, signed_change) else key_fault
 
 
 def _check_signature(entry: SignedTransaction, verifier: Verifier) -> str:

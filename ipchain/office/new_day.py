@@ -17,7 +17,7 @@ from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.ledger.transaction import Transaction
 from ipchain.rights.actions import ALL_VERBS, IMPORT, RECEIVED_PREFIX, VERB_OF, Answer
 from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import USUAL_LIMIT, DatedBy
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, DatedBy
 
 NEW_DAY: Final = "new-day"
 """The verb of a note, and of the request that tells an office the date."""
@@ -29,7 +29,7 @@ class NewDay(Struct, frozen=True, array_like=True, tag=18):
     """A request that tells an office today's date. It creates no entry by itself."""
 
 
-def needs_note(content: Transaction, dated_by: DatedBy, today: date) -> bool:
+def needs_date_note(content: Transaction, dated_by: DatedBy, today: date) -> bool:
     """Return whether the entry bears an earlier date than today, and the ledger's date may decide when it counts."""
     if not 1 <= content.legal_date < today.toordinal():
         return False
@@ -40,5 +40,5 @@ def needs_note(content: Transaction, dated_by: DatedBy, today: date) -> bool:
     if dated_by.model == "order" or content.payload.startswith(RECEIVED_PREFIX):
         return True
 
-    max_delay = dated_by.at_most or USUAL_LIMIT
+    max_delay = dated_by.at_most or DEFAULT_RECEIPT_LIMIT
     return add_term(date.fromordinal(content.legal_date), max_delay) < today

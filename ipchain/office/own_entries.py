@@ -15,7 +15,13 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer
 from ipchain.identity.purposes import ROTATE_PURPOSE
 from ipchain.ledger.key_registry import KEY_FAULTS, KeyRegistry
-from ipchain.ledger.transaction import EndorsedTransaction, Endorsements, SignedTransaction, Transaction, sign_under
+from ipchain.ledger.transaction import (
+    EndorsedTransaction,
+    Endorsements,
+    SignedTransaction,
+    Transaction,
+    sign_with_named_key,
+)
 from ipchain.names import Digest, Height, OfficeId
 from ipchain.office.mempool import Mempool
 from ipchain.office.obligations import is_closing
@@ -151,7 +157,7 @@ class OwnEntries:
         number = self.last_number + 1 if is_numbered else 0
         fields = (self._me, number, legal_day, reference, kind, payload)
         content = EndorsedTransaction(*fields, endorsements) if endorsements else Transaction(*fields)
-        return sign_under(public_key, self._keys.history.network, content, signer)
+        return sign_with_named_key(public_key, self._keys.history.network, content, signer)
 
     def waiting(self) -> tuple[SignedTransaction, ...]:
         """Return the uncommitted entries."""
@@ -185,7 +191,7 @@ class OwnEntries:
         if not is_from_this_store and is_closing(entry):
             self.closings.append(entry)
 
-    def with_expired_key(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
+    def list_entries_with_expired_key(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
         """Return the entries that need a new signature because their key expired before they were committed."""
         return tuple(
             entry

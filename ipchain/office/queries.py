@@ -13,7 +13,7 @@ from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.office.disclosure import Disclosure, check_disclosure, read_confidential
 from ipchain.office.endorsements import NOT_ENDORSED, Endorsed
 from ipchain.office.office import Office
-from ipchain.office.state import act_named
+from ipchain.office.state import find_endorsable_act
 from ipchain.rights.items import Deposited
 
 UNKNOWN_RIGHT = "unknown-right"
@@ -165,7 +165,7 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
         case EndorsementCheck(submitter, reference, request):
             return Answer(NOT_ENDORSED if office.state.awaits_endorsements(submitter, reference, request) else "")
         case EndorsementQuery(submitter, reference, request):
-            if not act_named(request.verb, request.payload):
+            if not find_endorsable_act(request.verb, request.payload):
                 return Answer(NOT_ENDORSED)
             signature = office.endorse(submitter, reference, request.verb, request.payload)
             return Answer(NOT_ENDORSED) if signature is None else Answer(voucher=signature)

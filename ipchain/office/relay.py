@@ -22,7 +22,7 @@ from ipchain.office.messages import Relay
 
 RELAY_TIMER: Final = "office:relay"
 WINDOW_TIMER: Final = "office:window"
-RELAY_AT_MOST: Final = 100
+MAX_RELAYED_ENTRIES: Final = 100
 
 
 class RelayWindow:
@@ -43,7 +43,7 @@ class RelayWindow:
     def add(self, now: Micros, entry: SignedTransaction) -> Sequence[Effect]:
         """Send an entry that was just added to the mempool, or hold it back until the window ends."""
         effects = NOTHING
-        if len(self.held) == RELAY_AT_MOST or self._held_bytes + len(entry.body) > BATCH_BYTES:
+        if len(self.held) == MAX_RELAYED_ENTRIES or self._held_bytes + len(entry.body) > BATCH_BYTES:
             effects = self.flush(now)
 
         if not self.held:
@@ -130,7 +130,7 @@ class Reminders:
             for entry in self._mempool.own()
             if entry.content.number in overdue_numbers or entry.content.office != self._me
         )
-        entries = list(islice(overdue_entries, RELAY_AT_MOST))
+        entries = list(islice(overdue_entries, MAX_RELAYED_ENTRIES))
 
         own_numbers = (entry.content.number for entry in entries if entry.content.office == self._me)
         self._resent_up_to = max([self._resent_up_to, *own_numbers])

@@ -21,11 +21,11 @@ from msgspec import structs
 from ipchain.encoding import decode, digest_of, encode
 from ipchain.errors import EncodingError
 from ipchain.governance.constitution import Constitution
-from ipchain.governance.council import Council, CouncilMemory, Enacted, Happening
-from ipchain.governance.motions import VERBS, Act, Upgrade, decode_act, encode_act, motion_of
-from ipchain.governance.settings import FIRST_SETTINGS, LedgerSettings, SettingsChange, settings_in
+from ipchain.governance.council import Council, CouncilEvent, CouncilMemory, Enacted
+from ipchain.governance.motions import VERBS, Act, Upgrade, decode_act, encode_act, get_motion_name
+from ipchain.governance.settings import FIRST_SETTINGS, LedgerSettings, SettingsChange, parse_settings_change
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
-from ipchain.identity.key_changes import KeyAct, change_of_act, decode_key_act, encode_key_act
+from ipchain.identity.key_changes import KeyAct, decode_key_act, encode_key_act, to_signed_change
 from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.keys import Verifier
 from ipchain.interop.border import Border
@@ -34,8 +34,8 @@ from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.interop.packets import BorderAct, Send, decode_border_act, encode_border_act
 from ipchain.ledger.block import Batch
 from ipchain.ledger.key_registry import KeyChangeApplied as KeyChangeApplied  # noqa: PLC0414 - released here
-from ipchain.ledger.key_registry import KeyRegistry, brings_its_key
-from ipchain.ledger.transaction import SignedTransaction, Transaction, endorsements_of, transaction_of
+from ipchain.ledger.key_registry import KeyRegistry, is_signed_with_its_new_key
+from ipchain.ledger.transaction import SignedTransaction, Transaction, decode_transaction, get_endorsements
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.office.confidential_request import (
     ConfidentialRequest,
@@ -43,11 +43,19 @@ from ipchain.office.confidential_request import (
     EndorsedConfidentialRequest,
     EndorsedDepositRequest,
 )
-from ipchain.office.endorsements import ACTS, NOT_ENDORSED, REFOUND, SENT, Endorsed, Endorsers, Refounding
+from ipchain.office.endorsements import (
+    ACT_BY_PACKET_KIND,
+    ENDORSABLE_ACTS,
+    NOT_ENDORSED,
+    REFOUND,
+    Endorsed,
+    Endorsers,
+    Refounding,
+)
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.messages import Inquiry
 from ipchain.office.new_day import NEW_DAY, NewDay
-from ipchain.office.used_references import OWN_RANGE, UsedReferences, is_last_try
+from ipchain.office.used_references import FIRST_RESERVED_NUMBER, UsedReferences, is_final_attempt
 from ipchain.rights import clauses
 from ipchain.rights.actions import (
     RECEIVED_PREFIX,
@@ -58,16 +66,16 @@ from ipchain.rights.actions import (
     decode_envelope,
     encode_action,
 )
-from ipchain.rights.calendar import LAST_DAY, latest_day
-from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction, confidential_action_in
-from ipchain.rights.law import OfficeLaw, law_in, laws_of
+from ipchain.rights.calendar import LAST_DAY, compute_latest_legal_date
+from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction, decode_confidential_action
+from ipchain.rights.law import OfficeLaw, build_office_laws, parse_law_version
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.neighbours import ALONE, Neighbours
+from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.register import ExecutionCache, Registers
 from ipchain.trace import BorderEvent
 
-MOTION: Final = "motion"
+MOTION_KIND: Final = "motion"
 """The `Receipt.kind` of a governance entry. For an entry about a right, that field holds the kind of right."""
 
 ReadBarrier = Inquiry
@@ -89,7 +97,7 @@ _REQUESTS_WITH_TEXT: Final[Any] = (
 ENDORSED: Final = "endorsed"
 """The verb of an `Endorsed` request on the control socket."""
 
-KEY: Final = "key"
+KEY_KIND: Final = "key"
 """`Receipt.kind` of an entry that changes a key."""
 
 NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS, REFOUND, NEW_DAY})
@@ -98,7 +106,7 @@ NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS, REFOUND, NEW_DAY})
 _DISPATCHED_VERBS: Final = frozenset({*NON_RIGHT_VERBS, *BORDER_VERBS})
 
 
-StateEvent = Happening | KeyChangeApplied | BorderEvent | Refounding
+StateEvent = CouncilEvent | KeyChangeApplied | BorderEvent | Refounding
 """An outcome of a block outside the registers."""
 
 
@@ -169,7 +177,9 @@ class State:
         self._pending_settings: list[SettingsChange] = []
         """The adopted changes of settings that are not in force yet."""
         self._endorsers = Endorsers(self.keys, verifier)
-        self.registers: Final = _build_registers(profiles, shared, courts, links[0].neighbours if links else ALONE)
+        self.registers: Final = _build_registers(
+            profiles, shared, courts, links[0].neighbours if links else NO_NEIGHBOURS
+        )
         self.council: Final = Council(constitution, None if shared is None else shared.council)
         self.border: Final = Border(links, self.registers, self.keys, self.council)
         if self.council.suspended:
@@ -189,7 +199,7 @@ class State:
         keys.height = height
         block_time = decisions.chain.next_time(batch)
         if self._start is not None:
-            self.registers.latest_day = latest_day(self._start, block_time)
+            self.registers.latest_day = compute_latest_legal_date(self._start, block_time)
 
         settings_need_dispatch = self.settings.endorse or self._pending_settings
         allows_fast_path = self.council.is_idle and keys.event_keys_unchanged and not settings_need_dispatch
@@ -202,7 +212,7 @@ class State:
         receipts: list[Receipt] = []
         state_events: list[StateEvent] = []
         for index, entry in enumerate(batch.entries):
-            content = content_of(entry)
+            content = try_decode_content(entry)
             if content is None:  # the registers refuse an unreadable entry
                 receipts.append(self.registers.execute(height, index, entry))
                 continue
@@ -260,11 +270,11 @@ class State:
 
     def _is_about_rights(self, height: Height, batch: Batch, first: int) -> bool:
         """Return whether the entries from index `first` on need no dispatch. A cached result proves that too."""
-        return self.registers.has_result(height, batch, first) or not needs_dispatch(batch, first)
+        return self.registers.has_cached_block(height, batch, first) or not needs_dispatch(batch, first)
 
     def awaits_endorsements(self, office: OfficeId, reference: str, request: Endorsed) -> bool:
         """Return whether the request lacks endorsements for the next block, and further members could supply them."""
-        needed = self.settings.signatures_for(act_named(request.verb, request.payload))
+        needed = self.settings.signatures_for(find_endorsable_act(request.verb, request.payload))
         eligible = self._list_eligible_endorsers()
         endorser_count = self._endorsers.count(eligible, office, reference, request, self.keys.height + 1)
         return endorser_count < needed <= len(eligible)
@@ -279,7 +289,7 @@ class State:
         """
         if not self.settings.endorse or content.office in self.council.suspended:
             return False
-        needed = self.settings.signatures_for(act_named(content.kind, content.payload))
+        needed = self.settings.signatures_for(find_endorsable_act(content.kind, content.payload))
         return needed > 1 and self._signed(self._list_eligible_endorsers(), content, height) < needed
 
     def _signed(self, eligible: Collection[OfficeId], content: Transaction, height: Height) -> int:
@@ -289,7 +299,7 @@ class State:
     def _mark_used(self, content: Transaction, receipt: Receipt) -> None:
         """Use up the reference and the endorsements of an entry, unless its office will sign the request again."""
         self._references.note(content, receipt)
-        if endorsements_of(content) and is_last_try(receipt):
+        if get_endorsements(content) and is_final_attempt(receipt):
             self._endorsers.spend(content.office, content.reference, _as_request(content))
 
     def _find_valid_refounding(self, content: Transaction, height: Height, head: Digest) -> Refounding | None:
@@ -321,7 +331,7 @@ class State:
         self.registers.use_number(entry.digest, content.office, content.number)
         self.council.refound(refounding.members)
         self.registers.mix_into_root(self.council.root, self.council.suspended)
-        return _build_non_right_receipt(entry.digest, content, MOTION, "", "final", "")
+        return _build_non_right_receipt(entry.digest, content, MOTION_KIND, "", "final", "")
 
     def _activate_settings(self, next_block: Height) -> None:
         """Put into force the adopted changes of settings that are due by `next_block`."""
@@ -350,13 +360,13 @@ class State:
         Return the decision, with an obstacle if its law cannot be read.
         """
         version = decision.content.version if isinstance(decision.content, Upgrade) else ""
-        change = settings_in(version)
+        change = parse_settings_change(version)
         if change and self.registers.has(clauses.SETTINGS):
             # The starting height in a decision of another ledger refers to that ledger, so it is dropped.
             own_change = SettingsChange(change.schema, change.endorse) if decision.is_followed else change
             self._pending_settings.append(own_change)
 
-        law_text = law_in(version)
+        law_text = parse_law_version(version)
         if not law_text or self._read_law is None:
             return decision
         law = self._read_law(law_text)
@@ -376,15 +386,15 @@ class State:
         self, height: Height, index: int, entry: SignedTransaction, content: Transaction, key_fault: str
     ) -> tuple[Receipt, tuple[KeyChangeApplied, ...]]:
         """Execute a key change. It uses up a number only if it is accepted or validly signed by its office."""
-        act = key_act_of(content)
+        act = try_decode_key_act(content)
         if act is None:
             return self.registers.reject_signature(height, index, entry, key_fault or "unreadable"), ()
 
-        signed_change = change_of_act(act)
+        signed_change = to_signed_change(act)
         history, reason = self.keys.judge(signed_change, height)
         if self.border.identities.is_kept_elsewhere(signed_change.change):
             reason = "key-at-registry"
-        if key_fault and (reason or not brings_its_key(content, signed_change)):
+        if key_fault and (reason or not is_signed_with_its_new_key(content, signed_change)):
             return self.registers.reject_signature(height, index, entry, key_fault), ()
 
         refusal = self.registers.use_number(entry.digest, content.office, content.number)
@@ -401,10 +411,10 @@ class State:
 
     def _execute(
         self, height: Height, index: int, block_time: Micros, entry_digest: Digest, content: Transaction
-    ) -> tuple[Receipt, tuple[Happening, ...]]:
+    ) -> tuple[Receipt, tuple[CouncilEvent, ...]]:
         """Execute a governance entry."""
         council = self.council
-        act = act_of(content)
+        act = try_decode_governance_act(content)
         refusal = self.registers.use_number(entry_digest, content.office, content.number)
         if refusal == "repeated":
             return _build_governance_receipt(entry_digest, content, act, "repeated", ""), ()
@@ -423,19 +433,23 @@ class State:
 def needs_dispatch(batch: Batch, first: int = 0) -> bool:
     """Return whether any entry from index `first` on needs the slow path of `State.apply`. Decodes no payload.
 
-    An entry needs it unless it is a plain `Transaction` about a right, with a number below `OWN_RANGE`.
+    An entry needs it unless it is a plain `Transaction` about a right, with a number below `FIRST_RESERVED_NUMBER`.
     """
     try:
         for entry in batch.entries[first:]:
             content = entry.content
-            if type(content) is not Transaction or content.kind in _DISPATCHED_VERBS or content.number >= OWN_RANGE:
+            if (
+                type(content) is not Transaction
+                or content.kind in _DISPATCHED_VERBS
+                or content.number >= FIRST_RESERVED_NUMBER
+            ):
                 return True
     except EncodingError:
         return True  # the slow path refuses unreadable entries
     return False
 
 
-def content_of(entry: SignedTransaction) -> Transaction | None:
+def try_decode_content(entry: SignedTransaction) -> Transaction | None:
     """Decode the entry; None if it is unreadable."""
     try:
         return entry.content
@@ -443,21 +457,21 @@ def content_of(entry: SignedTransaction) -> Transaction | None:
         return None
 
 
-def act_named(verb: str, payload: bytes) -> str:
-    """Return the name by which the settings require endorsements for this entry (see `ACTS`); empty if it has none."""
+def find_endorsable_act(verb: str, payload: bytes) -> str:
+    """Return the name under which the settings may require endorsements (`ENDORSABLE_ACTS`); empty if there is none."""
     if verb != "send":
-        return verb if verb in ACTS else ""
+        return verb if verb in ENDORSABLE_ACTS else ""
     try:
-        return SENT.get(decode(payload, Send).kind, "")
+        return ACT_BY_PACKET_KIND.get(decode(payload, Send).kind, "")
     except EncodingError:
         return ""
 
 
 def _as_request(content: Transaction) -> Endorsed:
-    return Endorsed(content.kind, content.payload, endorsements_of(content))
+    return Endorsed(content.kind, content.payload, get_endorsements(content))
 
 
-def act_of(content: Transaction) -> Act | None:
+def try_decode_governance_act(content: Transaction) -> Act | None:
     """Decode a governance act; None if it is unreadable."""
     try:
         return decode_act(content.kind, content.payload)
@@ -465,7 +479,7 @@ def act_of(content: Transaction) -> Act | None:
         return None
 
 
-def key_act_of(content: Transaction) -> KeyAct | None:
+def try_decode_key_act(content: Transaction) -> KeyAct | None:
     """Decode a key change; None if it is unreadable."""
     try:
         return decode_key_act(content.kind, content.payload)
@@ -503,14 +517,14 @@ def as_endorsed(request: Request | ConfidentialRequest) -> Endorsed:
     return request if isinstance(request, Endorsed) else Endorsed(*encode_request(request), ())
 
 
-def is_entry_of(request: Request | ConfidentialRequest, body: bytes) -> bool:
+def is_entry_for_request(request: Request | ConfidentialRequest, body: bytes) -> bool:
     """Return whether the entry with this body has the request's act.
 
     Dates, endorsements and confidential texts are not compared.
     """
     requested_act = as_endorsed(request)
-    content = transaction_of(body)
-    envelope = confidential_action_in(content.payload)
+    content = decode_transaction(body)
+    envelope = decode_confidential_action(content.payload)
     if requested_act.verb != content.kind:
         return False
     return requested_act.payload in {content.payload, envelope and envelope.action}
@@ -538,7 +552,7 @@ def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
         return decode_border_act(verb, payload)
     if verb == ENDORSED:
         endorsed = decode(payload, Endorsed)
-        if not act_named(endorsed.verb, endorsed.payload):
+        if not find_endorsable_act(endorsed.verb, endorsed.payload):
             raise EncodingError(f"an entry to {endorsed.verb} takes no endorsements")
         decode_request(endorsed.verb, endorsed.payload)  # only to validate it
         return endorsed
@@ -555,7 +569,9 @@ def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
 def _build_governance_receipt(
     entry: Digest, content: Transaction, act: Act | None, outcome: Outcome, reason: str
 ) -> Receipt:
-    return _build_non_right_receipt(entry, content, MOTION, motion_of(act) if act is not None else "", outcome, reason)
+    return _build_non_right_receipt(
+        entry, content, MOTION_KIND, get_motion_name(act) if act is not None else "", outcome, reason
+    )
 
 
 def _build_registers(
@@ -567,12 +583,12 @@ def _build_registers(
     if shared is None:
         return Registers(profiles, courts=courts, neighbours=neighbours)
     if not shared.laws:
-        shared.laws.update(laws_of(profiles))
+        shared.laws.update(build_office_laws(profiles))
     return Registers(profiles, shared.rights, shared.laws, courts, neighbours, shared.order)
 
 
 def _build_key_receipt(entry: Digest, content: Transaction, act: KeyAct, outcome: Outcome, reason: str) -> Receipt:
-    return _build_non_right_receipt(entry, content, KEY, f"{act.office}/{act.role}", outcome, reason)
+    return _build_non_right_receipt(entry, content, KEY_KIND, f"{act.office}/{act.role}", outcome, reason)
 
 
 def _build_non_right_receipt(

@@ -2,7 +2,7 @@
 
 from typing import assert_never
 
-from ipchain.governance.council import Enacted, Happening, MotionClosed, Opened, Taken
+from ipchain.governance.council import CouncilEvent, Enacted, MotionClosed, Opened, Taken
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.motions import (
     KIND_OF,
@@ -23,12 +23,14 @@ from ipchain.ledger.chain import Chain
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, OfficeId
-from ipchain.office.state import KeyChangeApplied, content_of
+from ipchain.office.state import KeyChangeApplied, try_decode_content
 from ipchain.rights.receipt import Receipt
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, Event, KeyChanged, MotionDecided, MotionOpened
 
 
-def executed(office: OfficeId, height: Height, index: int, entry: SignedTransaction, receipt: Receipt) -> EntryExecuted:
+def build_entry_event(
+    office: OfficeId, height: Height, index: int, entry: SignedTransaction, receipt: Receipt
+) -> EntryExecuted:
     """Return the event for an executed entry. Positional arguments are faster."""
     return EntryExecuted(
         office,
@@ -51,7 +53,7 @@ def executed(office: OfficeId, height: Height, index: int, entry: SignedTransact
     )
 
 
-def event_of(me: OfficeId, height: Height, outcome: Happening) -> Event:
+def build_governance_event(me: OfficeId, height: Height, outcome: CouncilEvent) -> Event:
     """Return the event for a governance outcome of the block at `height`."""
     match outcome:
         case Opened(poll):
@@ -62,10 +64,10 @@ def event_of(me: OfficeId, height: Height, outcome: Happening) -> Event:
                 motion.name,
                 motion.kind,
                 poll.proposer,
-                subject_of(motion.content),
+                get_motion_subject(motion.content),
                 poll.opened_at,
                 poll.closes_at,
-                votes_over_all(poll.electorate),
+                sum_votes_by_office(poll.electorate),
             )
         case Taken(motion, ballot):
             return BallotTaken(me, height, motion, ballot.office, ballot.choice)
@@ -82,12 +84,14 @@ def event_of(me: OfficeId, height: Height, outcome: Happening) -> Event:
                 in_force_from,
             )
         case Enacted(motion, content, from_height, obstacle):
-            return DecisionEnacted(me, from_height, motion, KIND_OF[type(content)], subject_of(content), obstacle)
+            return DecisionEnacted(
+                me, from_height, motion, KIND_OF[type(content)], get_motion_subject(content), obstacle
+            )
         case _:
             assert_never(outcome)
 
 
-def key_changed(me: OfficeId, applied: KeyChangeApplied, keys: KeyRegistry, chain: Chain) -> KeyChanged:
+def build_key_change_event(me: OfficeId, applied: KeyChangeApplied, keys: KeyRegistry, chain: Chain) -> KeyChanged:
     """Return the event for a key change. `chain` includes the block with the change."""
     change = applied.change
     last_height = applied.from_height - 1
@@ -114,7 +118,7 @@ def _list_contested_entries(
     names = []
     for height in range(revocation.contested_after + 1, last_height + 1):
         for entry in chain.at(height).batch.entries:
-            content = content_of(entry)
+            content = try_decode_content(entry)
             if content is None or content.office != revocation.office or content.kind in KEY_VERBS:
                 continue
             if keys.is_signed_with(revocation.old, content):
@@ -122,7 +126,7 @@ def _list_contested_entries(
     return tuple(names)
 
 
-def subject_of(content: Content) -> str:
+def get_motion_subject(content: Content) -> str:
     """Return the subject of a motion: an office, a kind of decision, a version or an entry."""
     match content:
         case (
@@ -143,7 +147,7 @@ def subject_of(content: Content) -> str:
             assert_never(content)
 
 
-def votes_over_all(electorate: Electorate) -> tuple[tuple[OfficeId, int], ...]:
+def sum_votes_by_office(electorate: Electorate) -> tuple[tuple[OfficeId, int], ...]:
     """Sum the votes of each office that is entitled to vote over all chambers, in the order of the office codes."""
     totals = dict.fromkeys(electorate.entitled, 0)
     for chamber in electorate.chambers:

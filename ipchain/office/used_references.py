@@ -1,8 +1,8 @@
 """The references that deployed offices have used on the ledger, so that a repeated request takes effect once.
 
 An office ignores a request whose reference it knows. But an office started from a copy of its folder, or with a new
-store, may not know a reference whose entry is still pending. Such an office numbers its entries from `OWN_RANGE` on,
-and only those entries are checked here. An office that counts from 1 knows all its entries.
+store, may not know a reference whose entry is still pending. Such an office numbers its entries from
+`FIRST_RESERVED_NUMBER` on, and only those entries are checked here. An office that counts from 1 knows all its entries.
 """
 
 from datetime import date
@@ -18,7 +18,7 @@ from ipchain.names import Height
 from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.receipt import Receipt
 
-OWN_RANGE: Final = 1 << 32
+FIRST_RESERVED_NUMBER: Final = 1 << 32
 
 NUMBER_USED: Final = "number-used"
 REFERENCE_USED: Final = "reference-used"
@@ -45,7 +45,7 @@ class ListedEntry(Struct, frozen=True, array_like=True):
         return date.fromordinal(self.counted_day) if is_ordinal(self.counted_day) else None
 
 
-def is_last_try(receipt: Receipt | ListedEntry) -> bool:
+def is_final_attempt(receipt: Receipt | ListedEntry) -> bool:
     """Return whether this result settles the request: the entry is no repeat, and will not be signed again."""
     return receipt.outcome != "repeated" and receipt.reason != NUMBER_USED and receipt.reason not in KEY_FAULTS
 
@@ -65,12 +65,12 @@ class UsedReferences:
 
     def fault(self, content: Transaction) -> str:
         """Return `REFERENCE_USED` if the entry must be refused for its reference; otherwise an empty string."""
-        is_checked = self.refuses and content.number >= OWN_RANGE
+        is_checked = self.refuses and content.number >= FIRST_RESERVED_NUMBER
         if is_checked and digest_of((content.office, content.reference)) in self._used:
             return REFERENCE_USED
         return ""
 
     def note(self, content: Transaction, receipt: Receipt) -> None:
         """Mark the reference of an executed entry as used, unless the office will sign the request again."""
-        if content.number >= OWN_RANGE and is_last_try(receipt):
+        if content.number >= FIRST_RESERVED_NUMBER and is_final_attempt(receipt):
             self._used.add(digest_of((content.office, content.reference)))

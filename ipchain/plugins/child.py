@@ -41,7 +41,7 @@ class ReplicaFailed(ChildFailed):
     """The program exited, reported an error or decided wrongly, as a consensus library does when a run hits its bug."""
 
 
-def resolved(command: object) -> Command:
+def resolve_command(command: object) -> Command:
     """Split a command into words, and find its program on the PATH or among this Python's scripts.
 
     Raises ChildFailed.
@@ -60,7 +60,7 @@ def resolved(command: object) -> Command:
     return (program, *arguments)
 
 
-def checksums(command: Command) -> tuple[str, ...]:
+def compute_checksums(command: Command) -> tuple[str, ...]:
     """Return the SHA-256 and name of the program, and of each argument that is a file, such as a script."""
     files = [Path(word).absolute() for word in command if os.path.isfile(word)]  # noqa: PTH113 - any length of word
     return tuple(f"{_sha256(file, file.stat().st_ctime_ns)} {file.name}" for file in files)
@@ -176,7 +176,7 @@ CHILDREN: Final = ContextVar("children", default=_PROCESS_WIDE_CHILDREN)
 
 
 @contextmanager
-def own_children() -> Iterator[None]:
+def scoped_children() -> Iterator[None]:
     """End, on leaving the `with` block, the child processes that were started inside it."""
     token = CHILDREN.set({})
     try:

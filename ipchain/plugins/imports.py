@@ -18,7 +18,7 @@ from ipchain.version import PACKAGE
 _SHARED_MODULES: Final = ("messages", "records", "settings")
 """A copy takes these modules from its protocol, because messages, stores and scenarios depend on their classes."""
 
-_EARLIER: Final = {
+_EARLIER_CHECKSUMS: Final = {
     "ipchain.consensus.authority.messages": ("db5603b7df937e60",),
     "ipchain.consensus.hotstuff.messages": ("fec8af261dd36cbd",),
     "ipchain.consensus.hotstuff.records": ("e6638173f5cb2ade",),
@@ -27,7 +27,7 @@ _EARLIER: Final = {
 """SHA-256 prefixes of earlier versions of the shared modules. Users' copies contain those; add one at each change."""
 
 
-class Imports:
+class ImportResolver:
     """Resolves the imports of one plugin, given the name and source of its main file."""
 
     def __init__(self, main_file: str, source: bytes) -> None:
@@ -80,12 +80,12 @@ def _find_copied_protocol(source: bytes) -> str:
     return ""
 
 
-def files_of(main_file: str, main_source: bytes, read: Callable[[str], bytes | None]) -> Files:
+def collect_plugin_files(main_file: str, main_source: bytes, read: Callable[[str], bytes | None]) -> Files:
     """Collect the main file and all that it imports, directly or not. What a copy lacks comes from its protocol.
 
     Raises PluginError for a copy that changes a shared module.
     """
-    imports = Imports(main_file, main_source)
+    imports = ImportResolver(main_file, main_source)
     files = {main_file: main_source}
     unscanned_files = [main_file]
     tried_names = {main_file}
@@ -119,7 +119,7 @@ def _check_unchanged(file: str, module: str, source: bytes, original: bytes) -> 
     raise PluginError(f"{file} differs from ipchain's: {rule}; {advice}")
 
 
-def below(path: str, name: str) -> str:
+def join_module_path(path: str, name: str) -> str:
     """Return the path of `name` inside the package at `path`, which is empty for the top folder."""
     return f"{path}/{name}" if path else name
 
@@ -127,17 +127,17 @@ def below(path: str, name: str) -> str:
 def _is_earlier_version(module: str, source: bytes) -> bool:
     """Return whether the source is the module as an earlier ipchain had it, so that the user changed nothing."""
     checksum = hashlib.sha256(source.replace(b"\r\n", b"\n")).hexdigest()
-    return checksum.startswith(_EARLIER.get(module, ()))
+    return checksum.startswith(_EARLIER_CHECKSUMS.get(module, ()))
 
 
-def _list_candidate_files(imports: Imports, file: str, source: bytes) -> Iterator[str]:
+def _list_candidate_files(imports: ImportResolver, file: str, source: bytes) -> Iterator[str]:
     """Yield the name of every file that an import in this source may load."""
     for module, names, level in _list_imports(source):
         for path in imports.paths(file, module, level):
             yield f"{path}.py"
-            yield below(path, "__init__.py")
+            yield join_module_path(path, "__init__.py")
             for name in names:
-                yield below(path, f"{name}.py")
+                yield join_module_path(path, f"{name}.py")
 
 
 @lru_cache(maxsize=512)

@@ -19,7 +19,7 @@ _INTERNAL_PREFIXES: Final = (f"{PACKAGE}/", f"{PACKAGE}\\", "ipchain/", "<frozen
 _LIBRARIES: Final = ("stdlib", "purelib", "platlib")
 _MAX_QUOTED_CHARACTERS: Final = 400
 
-FOLDER: Final = "<plugin "
+PLUGIN_FILE_PREFIX: Final = "<plugin "
 """The beginning of the name under which a plugin's file is compiled: `<plugin 1a2b3c4d>/my_protocol.py`."""
 
 
@@ -39,12 +39,12 @@ class CodeNotAllowed(UsageError):
     """A run needs a plugin from a file that the user has not allowed to run. Exit code 2."""
 
 
-def raised(name: str, error: BaseException) -> PluginError:
+def wrap_plugin_exception(name: str, error: BaseException) -> PluginError:
     """Build the error for an exception that the plugin of this name raised."""
     description = f"{type(error).__name__}: {error}".removesuffix(": ")
     if isinstance(error, SyntaxError) and error.filename:
         return _build_error(name, f"SyntaxError: {error.msg}", error.filename, error.lineno or 1)
-    return _build_error(name, description, *line_of(error))
+    return _build_error(name, description, *find_user_line(error))
 
 
 def make_plugin_error(name: str, description: str, function: object) -> PluginError:
@@ -57,14 +57,14 @@ def make_plugin_error(name: str, description: str, function: object) -> PluginEr
     return _build_error(name, description, "", 0)
 
 
-def not_repeatable(seed: int) -> PluginError:
+def make_nondeterminism_error(seed: int) -> PluginError:
     """Build the error for a scenario with plugins that gave two different traces for one seed."""
     causes = "random numbers that are not the given stream's, a clock, the order of a set, or state kept between runs"
     return PluginError(f"seed {seed} gave two different traces with the same plugins; look in them for {causes}")
 
 
 @contextmanager
-def watching_random(*, is_wanted: bool) -> Iterator[None]:
+def warn_on_global_random(*, is_wanted: bool) -> Iterator[None]:
     """Warn if the `with` block uses Python's global random generator. It is no error: another thread may use it."""
     random_module = sys.modules.get("random") if is_wanted else None
     state_before = random_module and random_module.getstate()
@@ -83,7 +83,7 @@ def call_plugin(name: str, function: Callable[..., Any], *arguments: object) -> 
     except (MemoryError, PluginError):
         raise
     except (Exception, SystemExit) as error:
-        raise raised(name, error) from error
+        raise wrap_plugin_exception(name, error) from error
 
 
 def check_call(name: str, function: Callable[..., Any], *parameters: str) -> None:
@@ -100,7 +100,7 @@ def check_call(name: str, function: Callable[..., Any], *parameters: str) -> Non
         return  # written in C, without a signature
 
 
-def line_of(error: BaseException) -> tuple[str, int]:
+def find_user_line(error: BaseException) -> tuple[str, int]:
     """Find the file and line to blame in the traceback; ("", 0) if every frame is ipchain's.
 
     That is the innermost line of the user's own files or, for a plugin among the installed libraries, its outermost.
@@ -117,17 +117,17 @@ def line_of(error: BaseException) -> tuple[str, int]:
     return "", 0
 
 
-def place_of(file: str, line: int) -> str:
+def format_source_location(file: str, line: int) -> str:
     """Format a location like `my_protocol.py:42`; empty without a file."""
     if not file:
         return ""
-    if file.startswith(FOLDER):
+    if file.startswith(PLUGIN_FILE_PREFIX):
         file = file.partition(">/")[2]
     return f"{file}:{line}"
 
 
 def _build_error(name: str, description: str, file: str, line: int) -> PluginError:
-    location = place_of(file, line)
+    location = format_source_location(file, line)
     source_line = linecache.getline(file, line).strip()
 
     at_location = f" at {location}" if location else ""

@@ -16,11 +16,11 @@ from importlib.util import decode_source
 from types import ModuleType
 
 from ipchain.plugins import Files
-from ipchain.plugins.imports import Imports, below
-from ipchain.plugins.mistakes import FOLDER
+from ipchain.plugins.imports import ImportResolver, join_module_path
+from ipchain.plugins.mistakes import PLUGIN_FILE_PREFIX
 
 
-def module_of(files: Files, digest: str, beside: tuple[Files, str] | None = None) -> ModuleType:
+def load_plugin_module(files: Files, digest: str, beside: tuple[Files, str] | None = None) -> ModuleType:
     """Load a plugin's main file, the first of `files`, as a module. Exceptions of the plugin's code propagate.
 
     Each file runs once in a process. `beside` holds the files and digest of another plugin. A file that both plugins
@@ -45,18 +45,18 @@ class _Loader:
         self._main_file = files[0]
         self.files = dict(files)
         self._digest = digest
-        self._imports: Imports | None = None
+        self._imports: ImportResolver | None = None
 
     def load(self, path: str) -> ModuleType:
         name = f"ipchain_plugin_{self._digest}_{path.replace('.', '_')}"
         if name in sys.modules:
             return sys.modules[name]
-        self._imports = imports = self._imports or Imports(*self._main_file)
+        self._imports = imports = self._imports or ImportResolver(*self._main_file)
         if shared_module := imports.shared(path):
             return import_module(shared_module)
 
         module = sys.modules[name] = ModuleType(name)
-        candidates = (f"{path}.py", below(path, "__init__.py"))
+        candidates = (f"{path}.py", join_module_path(path, "__init__.py"))
         file = next((candidate for candidate in candidates if candidate in self.files), None)
         if file is None:  # a folder without `__init__.py`
             return module
@@ -65,7 +65,7 @@ class _Loader:
             return self._other_loader.load(path)
 
         try:
-            filename = f"{FOLDER}{self._digest}>/{file}"
+            filename = f"{PLUGIN_FILE_PREFIX}{self._digest}>/{file}"
             source = decode_source(self.files[file])
             linecache.cache[filename] = (len(source), None, source.splitlines(keepends=True), filename)
             vars(module)["__builtins__"] = {**vars(builtins), "__import__": partial(self._import, imports, file)}
@@ -78,11 +78,11 @@ class _Loader:
         return module
 
     def _has_module(self, path: str) -> bool:
-        return f"{path}.py" in self.files or any(file.startswith(below(path, "")) for file in self.files)
+        return f"{path}.py" in self.files or any(file.startswith(join_module_path(path, "")) for file in self.files)
 
     def _import(
         self,
-        imports: Imports,
+        imports: ImportResolver,
         file: str,
         module_name: str,
         globals: Mapping[str, object] | None = None,  # noqa: A002 - the keywords of `__import__`
@@ -98,12 +98,12 @@ class _Loader:
 
         top_module = self.load(path)
         for name in fromlist or ():
-            if name not in vars(top_module) and self._has_module(below(path, name)):
-                setattr(top_module, name, self.load(below(path, name)))
+            if name not in vars(top_module) and self._has_module(join_module_path(path, name)):
+                setattr(top_module, name, self.load(join_module_path(path, name)))
 
         parent_module = top_module
         for name in submodule_names:
-            path = below(path, name)
+            path = join_module_path(path, name)
             if not self._has_module(path):
                 raise ModuleNotFoundError(f"No module named '{module_name}'", name=module_name)
             parent_module = vars(parent_module).setdefault(name, self.load(path))

@@ -25,10 +25,10 @@ if TYPE_CHECKING:
 Kind = Literal["protocol", "check", "metric", "governance", "load", "delay", "liar", "voter"]
 KINDS: Final[tuple[Kind, ...]] = get_args(Kind)
 
-INSTALLED: Final = "installed:"
+INSTALLED_PREFIX: Final = "installed:"
 """The prefix of a reference to an entry point."""
 
-BUILT_IN: Final[Mapping[str, Kind]] = {
+BUILT_IN_PLUGINS: Final[Mapping[str, Kind]] = {
     "ipchain.consensus.raft.core:RaftCore": "protocol",
     "ipchain.consensus.pbft.core:PbftCore": "protocol",
     "ipchain.consensus.hotstuff.core:HotStuffCore": "protocol",
@@ -87,7 +87,7 @@ class Description(Struct, frozen=True, omit_defaults=True):
 
 @dataclass(frozen=True, slots=True)
 class Plugin:
-    """One plugin of a scenario. `reference` is `file.py:Name`, `installed:name` or one of `BUILT_IN`.
+    """One plugin of a scenario. `reference` is `file.py:Name`, `installed:name` or one of `BUILT_IN_PLUGINS`.
 
     `written` holds the parameters as text from the scenario, and `arguments` their values by the name in the code.
     """
@@ -119,23 +119,23 @@ class Plugin:
         if not self.is_allowed:
             reason = f"'{self.name}' is code ({self.reference}), which runs only if you allow it"
             raise CodeNotAllowed(f"{reason}; read it, then run the folder or scenario with --allow-code")
-        if self.reference.startswith(INSTALLED):
-            return call_plugin(self.name, installed(self.kind)[attribute].load)
-        if self.reference in BUILT_IN:
+        if self.reference.startswith(INSTALLED_PREFIX):
+            return call_plugin(self.name, list_entry_points(self.kind)[attribute].load)
+        if self.reference in BUILT_IN_PLUGINS:
             return getattr(import_module(file), attribute)
 
-        digest = digest_of(self.files)
-        if digest in _HANDED:
-            provided_attribute, provided_definition = _HANDED[digest]
+        digest = hash_plugin_files(self.files)
+        if digest in _PROVIDED_DEFINITIONS:
+            provided_attribute, provided_definition = _PROVIDED_DEFINITIONS[digest]
             if provided_attribute == attribute:
                 return provided_definition
 
-        from ipchain.plugins.modules import module_of  # noqa: PLC0415 - few runs need it
+        from ipchain.plugins.modules import load_plugin_module  # noqa: PLC0415 - few runs need it
 
         other_plugin = None
         if beside and beside.files and beside.is_allowed:
-            other_plugin = (beside.files, digest_of(beside.files))
-        namespace = vars(call_plugin(self.name, module_of, self.files, digest, other_plugin))
+            other_plugin = (beside.files, hash_plugin_files(beside.files))
+        namespace = vars(call_plugin(self.name, load_plugin_module, self.files, digest, other_plugin))
         if attribute not in namespace:
             defined_names = [
                 name for name, value in namespace.items() if getattr(value, "__module__", "") == namespace["__name__"]
@@ -149,53 +149,53 @@ class Plugin:
         return partial(definition, **dict(self.arguments)) if self.arguments else definition
 
 
-_HANDED: Final[dict[str, tuple[str, object]]] = {}
+_PROVIDED_DEFINITIONS: Final[dict[str, tuple[str, object]]] = {}
 _REGISTERED_PLUGINS: Final[dict[tuple[Kind, str], Plugin]] = {}
 _CURRENT_PLUGIN_KEYS: Final[set[tuple[Kind, str]]] = set()
 """The plugins of the scenario that was last loaded or run. Only they hide a built-in entry of the same name."""
 
 
-def digest_of(files: Files) -> str:
+def hash_plugin_files(files: Files) -> str:
     """Return the SHA-256 of the files' names and contents, in hexadecimal."""
     lines = (f"{name}\0{hashlib.sha256(contents).hexdigest()}\n" for name, contents in files)
     return hashlib.sha256("".join(lines).encode()).hexdigest()
 
 
-def hand_over(files: Files, attribute: str, definition: object) -> None:
+def provide_definition(files: Files, attribute: str, definition: object) -> None:
     """Make this process use the caller's object in place of loading these files. Other processes load the files."""
-    _HANDED[digest_of(files)] = (attribute, definition)
+    _PROVIDED_DEFINITIONS[hash_plugin_files(files)] = (attribute, definition)
 
 
 @cache
-def installed(kind: Kind) -> "Mapping[str, EntryPoint]":
+def list_entry_points(kind: Kind) -> "Mapping[str, EntryPoint]":
     """Return the entry points of the group `ipchain.KIND`, by name. Looking them up runs no plugin code."""
     from importlib.metadata import entry_points  # noqa: PLC0415 - slow, and needed only for an unknown name
 
     return {entry_point.name: entry_point for entry_point in entry_points(group=f"ipchain.{kind}")}
 
 
-def register(plugins: tuple[Plugin, ...]) -> None:
-    """Let every `catalogue` describe these plugins, in place of earlier ones of the same name."""
+def register_plugins(plugins: tuple[Plugin, ...]) -> None:
+    """Let every `build_catalogue` describe these plugins, in place of earlier ones of the same name."""
     by_name = {(plugin.kind, plugin.name): plugin for plugin in plugins}
     _REGISTERED_PLUGINS.update(by_name)
     _CURRENT_PLUGIN_KEYS.clear()
     _CURRENT_PLUGIN_KEYS.update(by_name)
 
 
-def prepare(plugins: tuple[Plugin, ...]) -> None:
+def prepare_plugins(plugins: tuple[Plugin, ...]) -> None:
     """Register and load the plugins of a run before it starts. Raises CodeNotAllowed and PluginError."""
-    register(plugins)
+    register_plugins(plugins)
     for plugin in plugins:
         plugin.definition()
 
 
-def ending_children(plugins: tuple[Plugin, ...]) -> AbstractContextManager[None]:
+def child_process_scope(plugins: tuple[Plugin, ...]) -> AbstractContextManager[None]:
     """Return a context manager for a run, which ends the programs that its plugins start."""
     if not any(plugin.description.programs for plugin in plugins):
         return nullcontext()
-    from ipchain.plugins.child import own_children  # noqa: PLC0415 - few runs need it
+    from ipchain.plugins.child import scoped_children  # noqa: PLC0415 - few runs need it
 
-    return own_children()
+    return scoped_children()
 
 
 def is_registered(kind: Kind, name: str) -> bool:
@@ -203,7 +203,9 @@ def is_registered(kind: Kind, name: str) -> bool:
     return (kind, name) in _REGISTERED_PLUGINS
 
 
-def catalogue(kind: Kind, built_in: Mapping[str, Entry], entry_of: Callable[[Plugin], Entry]) -> Mapping[str, Entry]:
+def build_catalogue(
+    kind: Kind, built_in: Mapping[str, Entry], entry_of: Callable[[Plugin], Entry]
+) -> Mapping[str, Entry]:
     """Build a mapping that lists only the built-in entries, but whose lookup also finds registered plugins.
 
     Use it for descriptions only. Code is always taken from the scenario, because two scenarios may use one name.

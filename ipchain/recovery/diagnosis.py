@@ -58,7 +58,7 @@ class Action(Enum):
     REFUSE = "refuse to start"
 
 
-STARTS: Final = (Action.START, Action.CUT, Action.MEND)
+ACTIONS_THAT_ALLOW_VOTING: Final = (Action.START, Action.CUT, Action.MEND)
 
 
 WitnessState = Literal["valid", "damaged", "missing"]
@@ -104,7 +104,7 @@ class StoreFacts(Struct, frozen=True):
         return "; ".join(parts)
 
 
-def facts_of(
+def gather_store_facts(
     chain_check: ChainCheck,
     witness_slot: tuple[int, bytes] | None,
     *,
@@ -341,7 +341,7 @@ class Diagnosis(Struct, frozen=True):
     @property
     def may_promise(self) -> bool:
         """Whether the office may vote, propose, acknowledge and count towards a quorum."""
-        return self.row.action in STARTS
+        return self.row.action in ACTIONS_THAT_ALLOW_VOTING
 
     def __str__(self) -> str:
         details = f" ({self.words})" if self.words else ""

@@ -26,7 +26,9 @@ from ipchain.office.config import OfficeConfig
 _CAUGHT_UP_TIMER: Final = "recovery:caught-up"
 
 
-def continuing(config: OfficeConfig, model: Model, first_number: int, store_height: Height) -> OfficeConfig:
+def configure_for_new_store(
+    config: OfficeConfig, model: Model, first_number: int, store_height: Height
+) -> OfficeConfig:
     """Adapt the configuration to a store created after block `store_height`, with numbers from `first_number` on."""
 
     def make_core(context: CoreContext) -> Core:

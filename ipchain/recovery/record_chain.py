@@ -51,7 +51,7 @@ class RecordLink(NamedTuple):
     chain: bytes
 
 
-class Written(NamedTuple):
+class RecordRow(NamedTuple):
     """A row of the record table as read. A value of the wrong type is empty or -1. `before` is a chain value."""
 
     place: int
@@ -70,11 +70,11 @@ class SecondCopy(NamedTuple):
     chain: bytes
 
 
-class Entry(NamedTuple):
+class RowPair(NamedTuple):
     """The rows of both tables at one place: the record (`written`) and its hashes (`kept`). None if one is missing."""
 
     place: int
-    written: Written | None
+    written: RecordRow | None
     kept: SecondCopy | None
 
 
@@ -103,7 +103,7 @@ class HashRepair(NamedTuple):
     body: bytes
 
 
-STATION: Final = 256
+CHECKPOINT_INTERVAL: Final = 256
 """The interval of chain values kept in memory, so that a read need not start at the first record."""
 
 
@@ -118,7 +118,7 @@ class ChainCheck(Struct):
     faults: list[Fault] = []
     mends: list[HashRepair] = []
     stations: dict[int, bytes] = {}
-    """Checkpoints: the chain value at the start of the check and at every `STATION`-th place."""
+    """Checkpoints: the chain value at the start of the check and at every `CHECKPOINT_INTERVAL`-th place."""
     at_witness: bytes | None = None
     """The chain value at the place that the witness names; None if the check did not reach it."""
 
@@ -172,7 +172,7 @@ def digest_of_body(body: bytes) -> bytes:
     return blake2b(body, digest_size=DIGEST_BYTES, person=b"ipchain/record/1").digest()
 
 
-def link(previous_chain: bytes, place: int, kind: int, digest: bytes) -> bytes:
+def compute_chain_value(previous_chain: bytes, place: int, kind: int, digest: bytes) -> bytes:
     """Compute the chain value of a record from the previous one. Requires place >= 1 and a kind of 0 or 1."""
     return blake2b(
         b"%b%b%c%b" % (previous_chain, place.to_bytes(8, "big"), kind, digest),
@@ -181,14 +181,14 @@ def link(previous_chain: bytes, place: int, kind: int, digest: bytes) -> bytes:
     ).digest()
 
 
-def seal(previous_chain: bytes, place: int, kind: int, body: bytes) -> RecordLink:
+def seal_record(previous_chain: bytes, place: int, kind: int, body: bytes) -> RecordLink:
     """Hash a record and link it to the previous chain value."""
     digest = digest_of_body(body)
-    return RecordLink(place, kind, digest, previous_chain, link(previous_chain, place, kind, digest))
+    return RecordLink(place, kind, digest, previous_chain, compute_chain_value(previous_chain, place, kind, digest))
 
 
 def check_chain(
-    entries: Iterable[Entry],
+    entries: Iterable[RowPair],
     start: bytes,
     *,
     after: int = 0,
@@ -205,7 +205,7 @@ def check_chain(
         result.at_witness = start
 
     for entry, next_entry in _pair_with_next(entries):
-        chain = _sound(entry, result.head)
+        chain = _verify_record(entry, result.head)
         if chain is None:
             witnessed_chain = witness_chain if entry.place == witness_place else None
             stored_chains = _list_stored_chain_values(entry, next_entry, witnessed_chain)
@@ -216,15 +216,15 @@ def check_chain(
 
         result.head = chain
         result.last = entry.place
-        if entry.place % STATION == 0:
+        if entry.place % CHECKPOINT_INTERVAL == 0:
             result.stations[entry.place] = chain
         if entry.place == witness_place:
             result.at_witness = chain
     return result
 
 
-def _pair_with_next(entries: Iterable[Entry]) -> Iterator[tuple[Entry, Entry | None]]:
-    previous: Entry | None = None
+def _pair_with_next(entries: Iterable[RowPair]) -> Iterator[tuple[RowPair, RowPair | None]]:
+    previous: RowPair | None = None
     for entry in entries:
         if previous is not None:
             yield previous, entry
@@ -233,7 +233,7 @@ def _pair_with_next(entries: Iterable[Entry]) -> Iterator[tuple[Entry, Entry | N
         yield previous, None
 
 
-def _sound(entry: Entry, previous_chain: bytes) -> bytes | None:
+def _verify_record(entry: RowPair, previous_chain: bytes) -> bytes | None:
     """Return the record's chain value if both copies agree with its bytes and with the chain so far; else None."""
     row = entry.written
     second_copy = entry.kept
@@ -243,11 +243,11 @@ def _sound(entry: Entry, previous_chain: bytes) -> bytes | None:
         return None
     if not digest_of_body(row.body) == row.digest == second_copy.digest:
         return None
-    chain = link(previous_chain, entry.place, row.kind, row.digest)
+    chain = compute_chain_value(previous_chain, entry.place, row.kind, row.digest)
     return chain if chain == second_copy.chain else None
 
 
-def _list_stored_chain_values(entry: Entry, next_entry: Entry | None, witnessed_chain: bytes | None) -> list[bytes]:
+def _list_stored_chain_values(entry: RowPair, next_entry: RowPair | None, witnessed_chain: bytes | None) -> list[bytes]:
     """List the stored copies of the record's chain value. The one that later records depend on comes first."""
     chains = []
     if next_entry is not None and next_entry.written is not None:
@@ -259,7 +259,7 @@ def _list_stored_chain_values(entry: Entry, next_entry: Entry | None, witnessed_
     return [chain for chain in chains if len(chain) == DIGEST_BYTES]
 
 
-def _classify_damage(entry: Entry, stored_chains: list[bytes], result: ChainCheck) -> bytes:
+def _classify_damage(entry: RowPair, stored_chains: list[bytes], result: ChainCheck) -> bytes:
     """Add an inconsistent record to `result`, as a hash repair or a fault. Return the chain value to continue with."""
     previous_chain = result.head
     proven_link = _find_proven_link(entry, previous_chain, stored_chains)
@@ -279,7 +279,7 @@ def _classify_damage(entry: Entry, stored_chains: list[bytes], result: ChainChec
     return proven_link.chain
 
 
-def _find_proven_link(entry: Entry, previous_chain: bytes, stored_chains: list[bytes]) -> RecordLink | None:
+def _find_proven_link(entry: RowPair, previous_chain: bytes, stored_chains: list[bytes]) -> RecordLink | None:
     """Find the kind and digest that lead from the previous chain value to a stored one; None if no copy has them."""
     digests: list[bytes] = []
     if entry.written is not None:
@@ -289,7 +289,7 @@ def _find_proven_link(entry: Entry, previous_chain: bytes, stored_chains: list[b
 
     for digest in digests:
         for kind in (1, 0):
-            chain = link(previous_chain, entry.place, kind, digest)
+            chain = compute_chain_value(previous_chain, entry.place, kind, digest)
             if chain in stored_chains:
                 return RecordLink(entry.place, kind, digest, previous_chain, chain)
     return None

@@ -20,7 +20,7 @@ from ipchain.encoding import encode
 from ipchain.office.messages import BlockRecord, SubmissionRecord
 from ipchain.recovery.record_chain import Kind
 
-KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
+RECORD_KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
     {
         **{record: "safety" for model in MODELS.values() for record in model.safety_records},
         PluginRecord: "safety",
@@ -38,6 +38,6 @@ class StoredRecord(Struct, frozen=True):
     body: bytes
 
 
-def stored(record: Record) -> StoredRecord:
-    """Encode a record and look up its kind. Raises KeyError for a type missing from `KINDS`."""
-    return StoredRecord(KINDS[type(record)], encode(record))
+def encode_for_store(record: Record) -> StoredRecord:
+    """Encode a record and look up its kind. Raises KeyError for a type missing from `RECORD_KINDS`."""
+    return StoredRecord(RECORD_KINDS[type(record)], encode(record))

@@ -19,15 +19,17 @@ from ipchain.trace import Event
 Decision = tuple[Batch, Proof | None]
 
 
-def replayed_events(config: OfficeConfig, blocks: Sequence[BlockRecord], height: Height) -> tuple[Event, ...]:
+def replay_block_events(config: OfficeConfig, blocks: Sequence[BlockRecord], height: Height) -> tuple[Event, ...]:
     """Execute the blocks again, and return the trace events of those from `height` on."""
     reported_count = max(0, height - 1)
     unreported_decisions = [(block.batch, block.proof) for block in blocks[reported_count:]]
-    office = without_consensus(config, blocks[:reported_count], unreported_decisions)
+    office = build_office_without_consensus(config, blocks[:reported_count], unreported_decisions)
     return tuple(effect.event for effect in office.start(0) if isinstance(effect, Observe))
 
 
-def without_consensus(config: OfficeConfig, records: Sequence[Record], decided: Sequence[Decision] = ()) -> Office:
+def build_office_without_consensus(
+    config: OfficeConfig, records: Sequence[Record], decided: Sequence[Decision] = ()
+) -> Office:
     """Build an office from these records that takes no part in consensus, and commits `decided` at its start."""
     return Office(
         replace(config, records=records, make_core=lambda context: _ReplayCore(context.history.height, decided))

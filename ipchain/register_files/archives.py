@@ -11,7 +11,13 @@ from collections.abc import Iterable, Iterator
 from typing import IO, Final
 
 from ipchain.problems import truncate
-from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, UnreadableRegister, data_files
+from ipchain.register_files.records import (
+    MAX_REGISTER_BYTES,
+    MAX_REGISTER_FILES,
+    File,
+    UnreadableRegister,
+    select_data_files,
+)
 
 _GZIP_SIGNATURE: Final = b"\x1f\x8b"
 _ARCHIVE_SIGNATURES: Final = (b"PK\x03\x04", b"PK\x05\x06", _GZIP_SIGNATURE)
@@ -64,8 +70,10 @@ class Unpacker:
         if raw.startswith(_GZIP_SIGNATURE):
             with gzip.open(io.BytesIO(raw)) as stream:
                 return [(name, self._read(name, stream))]  # type: ignore[arg-type]
-        if raw.count(_ZIP_MEMBER_SIGNATURE) > 3 * MOST_FILES:
-            raise UnreadableRegister(f"{name} holds more than {MOST_FILES:,} files", "take a part of the register")
+        if raw.count(_ZIP_MEMBER_SIGNATURE) > 3 * MAX_REGISTER_FILES:
+            raise UnreadableRegister(
+                f"{name} holds more than {MAX_REGISTER_FILES:,} files", "take a part of the register"
+            )
 
         with zipfile.ZipFile(io.BytesIO(raw)) as archive:
             names = archive.namelist()
@@ -76,7 +84,7 @@ class Unpacker:
             if is_workbook:
                 wanted_names = {part for part in names if part.endswith((".xml", ".rels"))}
             else:
-                wanted_names = set(data_files(names))
+                wanted_names = set(select_data_files(names))
             members = [
                 (member.filename, self._read_member(name, archive, member))
                 for member in sorted(archive.infolist(), key=lambda member: member.filename)
@@ -107,6 +115,7 @@ class Unpacker:
         """Add to the totals, and refuse the register if they exceed its limits."""
         self._total_bytes += size_bytes
         self._total_files += files
-        if self._total_bytes > MOST_BYTES or self._total_files > MOST_FILES:
-            message = f"with {name}, the register has more than {MOST_BYTES >> 20} MiB or {MOST_FILES:,} files"
+        if self._total_bytes > MAX_REGISTER_BYTES or self._total_files > MAX_REGISTER_FILES:
+            limits = f"{MAX_REGISTER_BYTES >> 20} MiB or {MAX_REGISTER_FILES:,} files"
+            message = f"with {name}, the register has more than {limits}"
             raise UnreadableRegister(message, "take a part of the register")

@@ -12,9 +12,9 @@ from typing import Final
 from unicodedata import normalize
 
 from ipchain.register_files.columns import normalise_words
-from ipchain.register_files.records import AND, InvalidField
+from ipchain.register_files.records import VALUE_SEPARATOR, InvalidField
 
-LONGEST_TEXT: Final = 2_000
+MAX_TEXT_LENGTH: Final = 2_000
 UNSAVED_FORMULA: Final = "#FORMULA!"
 """The placeholder for a workbook cell whose formula has no saved value."""
 
@@ -94,17 +94,17 @@ def is_blank(text: str) -> bool:
     return len(text) < 5 and text.casefold() in _BLANK
 
 
-def is_lost(text: str) -> bool:
+def is_spreadsheet_damage(text: str) -> bool:
     """Return whether a spreadsheet seems to have turned the text into an error, a rounded number or a date."""
     return bool(_SPREADSHEET_ERROR.fullmatch(text) or _EXPONENT.fullmatch(text) or _AUTOCONVERTED_DATE.fullmatch(text))
 
 
-def unescaped(text: str) -> str:
+def unescape_entities(text: str) -> str:
     """Replace entities such as `&amp;`, which remain in tables made from XML or web pages, with their characters."""
     return _ENTITY.sub(lambda match: html.unescape(match[0]), text) if "&" in text else text
 
 
-def number_in(text: str, *, has_check_digits: bool = False) -> str:
+def parse_right_number(text: str, *, has_check_digits: bool = False) -> str:
     """Parse the application or registration number of a right, without labels and thousands separators.
 
     With `has_check_digits`, a final `.0` belongs to the number and was not added by a spreadsheet.
@@ -113,7 +113,7 @@ def number_in(text: str, *, has_check_digits: bool = False) -> str:
         return text
 
     number = normalize("NFKC", text[:100]).removeprefix("'").translate(_DASHES)
-    number = intact_number(" ".join(number.split()))
+    number = require_intact_number(" ".join(number.split()))
     number = _NUMBER_LABEL.sub("", number)
     number = _KIND_CODE_IN_BRACKETS.sub(r" \1", number)
     if not has_check_digits:
@@ -129,7 +129,7 @@ def number_in(text: str, *, has_check_digits: bool = False) -> str:
     return number
 
 
-def intact_number(text: str) -> str:
+def require_intact_number(text: str) -> str:
     """Return the number, or raise InvalidField if a spreadsheet has destroyed it.
 
     Scientific notation that has kept all digits, such as `4.0101E+04`, is converted back.
@@ -138,12 +138,12 @@ def intact_number(text: str) -> str:
         first_digit, decimals, exponent = match.groups()
         if len(decimals) == int(exponent):
             return f"{first_digit}{decimals}"
-    if is_lost(text) or _DATE.fullmatch(text):
+    if is_spreadsheet_damage(text) or _DATE.fullmatch(text):
         raise InvalidField("number", text, "the number is lost", _EXPORT_AS_TEXT)
     return text
 
 
-def number_groups(number: str, office: str) -> tuple[str, ...]:
+def split_right_number(number: str, office: str) -> tuple[str, ...]:
     """Split a number into the groups of letters and digits that all its spellings share.
 
     At the USPTO, `US 02990001 B2` gives `2990001`: the office's prefix, leading zeros and the kind code are dropped.
@@ -165,30 +165,30 @@ def number_key(number: str) -> str:
     return "-".join(re.findall(r"[^\W_]+", number.upper()))
 
 
-def text_in(field: str, text: str) -> str:
+def parse_text(field: str, text: str) -> str:
     """Parse the words of a mark or the name of a party."""
-    if len(text) > LONGEST_TEXT:
-        raise InvalidField(field, text, f"the text has more than {LONGEST_TEXT:,} characters", "shorten it")
+    if len(text) > MAX_TEXT_LENGTH:
+        raise InvalidField(field, text, f"the text has more than {MAX_TEXT_LENGTH:,} characters", "shorten it")
     if "\ufffd" in text:
         raise InvalidField(field, text, "letters were lost in a change of encoding", "export the register as UTF-8")
-    return intact_text(field, text) if text.isprintable() else text.translate(_PLAIN_SPACE).strip()
+    return require_intact_text(field, text) if text.isprintable() else text.translate(_PLAIN_SPACE).strip()
 
 
-def intact_text(field: str, text: str) -> str:
+def require_intact_text(field: str, text: str) -> str:
     """Return the text, or raise InvalidField if a spreadsheet has made an error, a number or a date of it."""
-    if len(text) < 14 and is_lost(text):
+    if len(text) < 14 and is_spreadsheet_damage(text):
         raise InvalidField(field, text, "the text is lost", _EXPORT_AS_TEXT)
     return text
 
 
 @lru_cache(maxsize=4096)
-def classes_in(text: str, *, is_padded: bool = False) -> tuple[int, ...]:
+def parse_nice_classes(text: str, *, is_padded: bool = False) -> tuple[int, ...]:
     """Parse Nice classes, such as `09,35`, `9; 35`, `Class 9`, `28,0` or `09 - computers; 35 - advertising`.
 
     `is_padded` says that the register writes its lists as `03,04`, so that `3,4` has been through a spreadsheet.
     """
     classes: set[int] = set()
-    for value in text.split(AND):
+    for value in text.split(VALUE_SEPARATOR):
         normalised = normalize("NFKC", value).casefold()
         if is_blank(normalised):
             continue
@@ -220,7 +220,7 @@ def _split_class_list(text: str, normalised: str, *, is_padded: bool) -> list[st
 
 
 @lru_cache(maxsize=256)
-def yes_or_no(text: str) -> bool | None:
+def parse_yes_or_no(text: str) -> bool | None:
     """Parse a yes or a no in one of several languages. Return None for any other word."""
     word = normalise_words(text)
     if word in _YES:
@@ -230,48 +230,48 @@ def yes_or_no(text: str) -> bool | None:
     return None
 
 
-def exclusive_in(text: str) -> bool:
+def parse_exclusivity(text: str) -> bool:
     """Parse whether a licence is exclusive."""
     word = re.sub(r" ?\b(?:licen[cs]e|licencia|lizenz|лицензия)\b ?", "", normalise_words(text))
-    if yes_or_no(text) or re.fullmatch(_EXCLUSIVE, word):
+    if parse_yes_or_no(text) or re.fullmatch(_EXCLUSIVE, word):
         return True
-    if yes_or_no(text) is False or re.fullmatch(_NON_EXCLUSIVE, word):
+    if parse_yes_or_no(text) is False or re.fullmatch(_NON_EXCLUSIVE, word):
         return False
     raise InvalidField("exclusive", text, "this does not say whether the licence is exclusive", "write yes or no")
 
 
-def licence_in_force(status: str) -> bool:
+def is_licence_in_force(status: str) -> bool:
     """Return whether a licence with this status is in force. A licence without a status is."""
-    if is_blank(status) or yes_or_no(status) or re.fullmatch(_IN_FORCE, normalise_words(status)):
+    if is_blank(status) or parse_yes_or_no(status) or re.fullmatch(_IN_FORCE, normalise_words(status)):
         return True
-    if yes_or_no(status) is False or re.fullmatch(_ENDED, normalise_words(status)):
+    if parse_yes_or_no(status) is False or re.fullmatch(_ENDED, normalise_words(status)):
         return False
     raise InvalidField("licence_status", status, "this does not say whether the licence is in force", "write yes or no")
 
 
 @lru_cache(maxsize=1024)
-def country_in(text: str) -> str:
+def parse_country(text: str) -> str:
     """Return the code of a country or office (WIPO ST.3), or the text itself if it is unknown."""
     if code := _CODE_BY_COUNTRY.get(normalise_words(text)):
         return code
     return text.upper() if len(text) == 2 else text
 
 
-def office_before(number: str) -> str:
+def find_office_prefix(number: str) -> str:
     """Return the office whose code a number begins with; empty if there is none."""
-    code = country_in(number[:2]) if re.match(r"[A-Z]{2}\W?\d", number) else ""
+    code = parse_country(number[:2]) if re.match(r"[A-Z]{2}\W?\d", number) else ""
     return code if code in _CODE_BY_COUNTRY.values() else ""
 
 
-def offices_in(name: str, text: str) -> tuple[str, ...]:
+def parse_offices(name: str, text: str) -> tuple[str, ...]:
     """Parse a list of countries or offices into their codes, without duplicates. `name` is the field, for errors."""
     codes: list[str] = []
-    for part in map(str.strip, re.split(rf"[,;/|\n{AND}]", text)):
+    for part in map(str.strip, re.split(rf"[,;/|\n{VALUE_SEPARATOR}]", text)):
         if is_blank(part):
             continue
         # Spaces separate codes, but not the words of a country's name.
         countries = part.split() if _OFFICE_CODES.fullmatch(part) else [part]
-        codes += map(country_in, countries)
+        codes += map(parse_country, countries)
 
     if not all(map(_OFFICE_CODES.fullmatch, codes)):
         raise InvalidField(name, text, "these are not codes of offices", "write codes such as 'DE; FR'")

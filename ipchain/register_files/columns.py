@@ -15,14 +15,14 @@ from functools import cache, lru_cache
 from typing import Final, NamedTuple
 from unicodedata import combining, normalize
 
-from ipchain.register_files.delimited import header_words
+from ipchain.register_files.delimited import split_header_words
 
-DATES: Final = ("filed", "published", "registered", "expires", "ended", "licence_start", "licence_end")
-MAY_BE_DATES: Final = (*DATES, "extension")
-LISTS: Final = frozenset({"owner", "classes", "territory", "licence_territory"})
+DATE_FIELDS: Final = ("filed", "published", "registered", "expires", "ended", "licence_start", "licence_end")
+POSSIBLE_DATE_FIELDS: Final = (*DATE_FIELDS, "extension")
+LIST_FIELDS: Final = frozenset({"owner", "classes", "territory", "licence_territory"})
 """Fields that collect the values of several columns, such as `Owner 1` and `Owner 2`."""
 
-_NAMES: Final[Mapping[str, tuple[str, ...]]] = {
+_COLUMN_NAMES_BY_FIELD: Final[Mapping[str, tuple[str, ...]]] = {
     "number": (
         "application number, application number text, serial number, serial, filing number, file number, 210, "
         "numéro de dépôt, numéro de demande, numéro national, acta, número de acta, número de solicitud, expediente, "
@@ -181,7 +181,7 @@ _NAMES: Final[Mapping[str, tuple[str, ...]]] = {
     "licence_status": ("licence status, statut de la licence, estado de la licencia, Lizenzstatus, 许可状态",),
 }
 
-BY_CONTEXT: Final[Mapping[str, tuple[str, ...]]] = {
+CONTEXT_DEPENDENT_NAMES: Final[Mapping[str, tuple[str, ...]]] = {
     "number or words": ("trade mark",),
     "owner or words": ("name, nom, nombre, nome, наименование, 名称",),
     "kind or nothing": ("kind, type, tipo, Art",),
@@ -218,15 +218,18 @@ _LANGUAGE_SEPARATOR: Final = re.compile(r" - |[/|\n(]|(?<=[\u4e00-\u9fff]) *(?=[
 _INID: Final = re.compile(r"\s*[(\[]\s*(\d{2,3})\s*[)\]]")
 
 
-class Meaning(NamedTuple):
-    """A field, or a key of `BY_CONTEXT`. Of two columns for one field, the one with the lower rank is used."""
+class ColumnMeaning(NamedTuple):
+    """A field, or a key of `CONTEXT_DEPENDENT_NAMES`.
+
+    Of two columns for one field, the one with the lower rank is used.
+    """
 
     field: str
     rank: int
 
 
 @lru_cache(maxsize=4096)
-def meaning_of(name: str) -> Meaning | None:
+def find_column_meaning(name: str) -> ColumnMeaning | None:
     """Return what a column or XML element of this name usually holds; None if the name is unknown."""
     if len(name) > 200:
         return None
@@ -242,11 +245,11 @@ def meaning_of(name: str) -> Meaning | None:
     # A column that a search tool has edited ranks below the original.
     unedited_name = _EDITED_MARKER.sub("", name)
     if unedited_name != name:
-        meaning = meaning_of(unedited_name)
+        meaning = find_column_meaning(unedited_name)
         return meaning and meaning._replace(rank=meaning.rank + 10)
 
     # A heading in two languages is recognised if both halves mean the same field.
-    half_meanings = [meaning_of(half) for half in _LANGUAGE_SEPARATOR.split(name, 1) if half != name]
+    half_meanings = [find_column_meaning(half) for half in _LANGUAGE_SEPARATOR.split(name, 1) if half != name]
     first, second = half_meanings or (None, None)
     if first and second and first.field == second.field:
         return first
@@ -266,7 +269,7 @@ def _strip_accents(text: str) -> str:
 
 def _build_lookup_keys(name: str) -> tuple[str, ...]:
     """Build two keys for a name: its words run together, and its canonical words in sorted order."""
-    words = header_words(_strip_accents(name.replace("#", " no ").replace("№", " no ")))
+    words = split_header_words(_strip_accents(name.replace("#", " no ").replace("№", " no ")))
     if not words:
         return ()
     canonical_text = " ".join(_SYNONYMS.get(word, word) for word in words if word not in _STOP_WORDS)
@@ -275,10 +278,10 @@ def _build_lookup_keys(name: str) -> tuple[str, ...]:
 
 
 @cache
-def _index_meanings() -> dict[str, Meaning]:
+def _index_meanings() -> dict[str, ColumnMeaning]:
     return {
-        key: Meaning(field, rank)
-        for field, groups in (*_NAMES.items(), *BY_CONTEXT.items())
+        key: ColumnMeaning(field, rank)
+        for field, groups in (*_COLUMN_NAMES_BY_FIELD.items(), *CONTEXT_DEPENDENT_NAMES.items())
         for rank, names in enumerate(groups)
         for name in names.split(", ")
         for key in _build_lookup_keys(name)

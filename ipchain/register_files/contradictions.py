@@ -6,7 +6,7 @@ from typing import Final
 
 from ipchain.problems import truncate
 from ipchain.register_files.records import NO_STATE, ParsedRight
-from ipchain.register_files.statuses import GRANTED, PENDING
+from ipchain.register_files.statuses import GRANTED_STATES, PENDING_STATES
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.legal_profile import Kind
@@ -17,7 +17,7 @@ _MAX_EXTENSION_YEARS: Final = 6
 """The thresholds for a note. They come from no law, and change no right's state."""
 
 
-def contradictions(rights: Sequence[ParsedRight], law: OfficeLaw, today: date) -> Iterator[str]:
+def describe_contradictions(rights: Sequence[ParsedRight], law: OfficeLaw, today: date) -> Iterator[str]:
     """Yield one note for each sort of contradiction, with the count of rights and the number of the first."""
     kind_names = {right.kind for right in rights}
     law_by_kind = {name: law.kinds[Kind(name)] for name in kind_names}
@@ -33,7 +33,7 @@ def contradictions(rights: Sequence[ParsedRight], law: OfficeLaw, today: date) -
 
 def _find_contradiction(right: ParsedRight, law: KindLaw, today: date) -> tuple[str, str] | None:
     """Return a description of the right's contradiction and a remedy; None if there is none."""
-    if right.state in PENDING:
+    if right.state in PENDING_STATES:
         if right.status and right.registered not in {None, right.filed}:
             remedy = f"say 'statuses: {{{quote_for_scenario(right.status)}: {NO_STATE}}}' if the date counts"
             return f"'{truncate(right.status)}' despite a date of grant", remedy
@@ -41,7 +41,7 @@ def _find_contradiction(right: ParsedRight, law: KindLaw, today: date) -> tuple[
         if (today - pending_since).days > _MAX_PENDING_YEARS * 365.25:
             return f"still an application after {_MAX_PENDING_YEARS} years", _CORRECT_STATUS
 
-    if right.state not in GRANTED or not right.expires:
+    if right.state not in GRANTED_STATES or not right.expires:
         return None
     if right.expires < today and not law.is_known:
         description = f"still {right.state} after its expiry date, since the term of a {right.kind} here is unknown"

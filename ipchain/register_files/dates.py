@@ -16,7 +16,7 @@ from ipchain.problems import truncate
 from ipchain.register_files.cells import is_blank
 from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.records import DAY_FIRST, MONTH_FIRST, InvalidField
-from ipchain.register_files.statuses import is_dead, is_ended, state_of
+from ipchain.register_files.statuses import is_dead_status, is_ended_state, parse_status
 
 _MIXED: Final = "mixed"
 
@@ -65,13 +65,13 @@ _ISO_REMEDY: Final = "write dates like 2026-01-31"
 _ORDER_REMEDY: Final = "say 'dates: day-first' or 'dates: month-first'"
 
 
-def from_1904(text: str) -> str:
+def convert_1904_serial(text: str) -> str:
     """Convert an Excel serial date from the 1904 date system to the 1900 system. Return any other text unchanged."""
     match = _EXCEL_SERIAL.fullmatch(text)
     return str(int(match[1]) + 1462) if match else text
 
 
-def order_shown(texts: Iterable[str]) -> str:
+def infer_date_order(texts: Iterable[str]) -> str:
     """Return the order that these dates prove: DAY_FIRST, MONTH_FIRST, `mixed` for both, or empty for neither."""
     orders = set()
     for text in texts:
@@ -135,7 +135,7 @@ class DateReader:
         if self._uses_old_reading or field in {"registered", "ended"}:
             return text
         remark = _REMARK.search(text[:80])
-        if not remark or is_dead(remark[1]) or is_ended(state_of(remark[1])):
+        if not remark or is_dead_status(remark[1]) or is_ended_state(parse_status(remark[1])):
             return text
         self.notes[f"'({remark[1]})' after a date is left out"] = None
         return text[: remark.start()]

@@ -21,7 +21,7 @@ from msgspec import Struct
 from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, truncate
 from ipchain.text_files import BYTE_ORDER_MARKS
 
-MOST_TITLE_ROWS: Final = 50
+MAX_TITLE_ROWS: Final = 50
 
 _MAX_LINES_PER_ROW: Final = 500
 """How far to look for a closing quote in a file that may have stray quotes."""
@@ -95,7 +95,7 @@ def read_table(
         if separator not in top_rows_by_separator:
             top_rows_by_separator[separator] = []
             with suppress(ScenarioError):  # a wrong separator can make quotes look unbalanced
-                top_rows_by_separator[separator].extend(islice(read_rows(source, separator), MOST_TITLE_ROWS + 1))
+                top_rows_by_separator[separator].extend(islice(read_rows(source, separator), MAX_TITLE_ROWS + 1))
         top_rows = top_rows_by_separator[separator]
 
         header_index = next((index for index, row in enumerate(top_rows) if is_header(row.cells)), None)
@@ -133,7 +133,7 @@ def _is_filler_row(row: TableRow, header: TableRow) -> bool:
     return row.cells in {header.cells, ("```",)}
 
 
-def header_words(cell: str) -> tuple[str, ...]:
+def split_header_words(cell: str) -> tuple[str, ...]:
     """Split a column name into lower-case words: `One-way (ms)`, `oneWayMs` and `one_way_ms` give the same."""
     without_camel_case = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", normalize("NFKC", cell))
     return tuple(re.findall(r"[^\W_]+", without_camel_case.casefold()))
@@ -229,7 +229,7 @@ def _read_rows_with_stray_quotes(source: Source, separator: str, *, old_reading:
             line_count = 1
 
         if cells := _clean_cells(raw_cells):
-            if row_number <= MOST_TITLE_ROWS:
+            if row_number <= MAX_TITLE_ROWS:
                 table_width = max(table_width, len(raw_cells))
             yield TableRow(line_index + 1, cells, row_number, len(raw_cells))
         line_index += line_count

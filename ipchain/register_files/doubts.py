@@ -18,15 +18,24 @@ from typing import Final
 from ipchain.problems import truncate
 from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.dates import DateReader
-from ipchain.register_files.evidence import is_evident, values_say, weigh
-from ipchain.register_files.guessing import OF_ANOTHER, sign_of_patents, words_of
-from ipchain.register_files.owner_places import doubts_about_owners
-from ipchain.register_files.owner_points import owner_points, owners_of
-from ipchain.register_files.paths import alternatives, conditions_in
-from ipchain.register_files.places import DATE, NAMES, NOUNS, OWNER, SourceFields, field_at, or_ignore, say_ignore
-from ipchain.register_files.publications import code_of
+from ipchain.register_files.evidence import downgrade_unless_evident, evidently_holds_field, values_match_field
+from ipchain.register_files.guessing import UNRELATED_SUBJECT, find_patent_column, normalise_column_name
+from ipchain.register_files.owner_places import find_owner_column_issues
+from ipchain.register_files.owner_points import find_owner_text_issues, join_row_owners
+from ipchain.register_files.paths import list_path_conditions, split_alternatives
+from ipchain.register_files.places import (
+    DATE_FIELD_LABELS,
+    DATE_PATTERN,
+    FIELD_NAME_PATTERNS,
+    OWNER_PATTERN,
+    SourceFields,
+    format_ignore_alternative,
+    format_ignore_remedy,
+    guess_column_field,
+)
+from ipchain.register_files.publications import find_kind_code
 from ipchain.register_files.records import DAY_FIRST, MONTH_FIRST, NO_STATE, ImportIssue, InvalidField
-from ipchain.register_files.statuses import is_ended, is_live, state_for, state_of
+from ipchain.register_files.statuses import is_ended_state, is_live_status, parse_status, translate_state
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.legal_profile import Kind
 from ipchain.suggestions import did_you_mean, format_short_list
@@ -38,7 +47,7 @@ _DEADLINE: Final = re.compile(r"\b(?:due|deadline|sec(?:tion)?|use)\b|declar|aff
 _FIELDS_JUDGED_BY_VALUES: Final = frozenset({"status", "kind", "owner"})
 """The fields for which a place is not guessed by its name alone."""
 _MAX_STATUS_CODES: Final = 12
-SAY_KIND: Final = f"say 'kind: KIND' with {format_short_list(kind.value for kind in Kind)}"
+KIND_REMEDY: Final = f"say 'kind: KIND' with {format_short_list(kind.value for kind in Kind)}"
 _REQUIRED_FIELDS: Final = {
     "number": ({"number", "registration_number"}, ""),
     "owner": ({"owner"}, ", add the table that has it, or say 'owner: NAME'"),
@@ -50,7 +59,7 @@ _REQUIRED_FIELDS: Final = {
 """For each required field: the fields of which any one suffices, and a further remedy if none is there."""
 
 
-def missing(places: SourceFields) -> Iterator[ImportIssue]:
+def find_missing_fields(places: SourceFields) -> Iterator[ImportIssue]:
     """Yield an issue for each field that every right needs and no place holds."""
     unused_details = f"; not used: {places.samples(places.unused, 30)}" if places.unused else ""
     is_status_known = _is_status_known(places)
@@ -69,7 +78,7 @@ def missing(places: SourceFields) -> Iterator[ImportIssue]:
             unused_details = ""  # list the unused places only once
         places.fields.add(field)
         remedy = "" if candidates else further_remedy
-        yield places.ask_for(f"no column holds the {field}{details}", field, candidates, remedy)
+        yield places.ask_for_column(f"no column holds the {field}{details}", field, candidates, remedy)
 
 
 def _is_status_known(places: SourceFields) -> bool:
@@ -87,7 +96,7 @@ def _is_status_known(places: SourceFields) -> bool:
         for row in sheet.rows:
             if "registered" in row.fields or "publication" in row.fields:
                 return True
-            if code_of(row.fields) and not places.hints.old_reading:
+            if find_kind_code(row.fields) and not places.hints.old_reading:
                 return True
     return False
 
@@ -97,14 +106,14 @@ def _has_kind(places: SourceFields, kind: Kind) -> bool:
     return kind in map(places.kind, places.kinds)
 
 
-def doubts(places: SourceFields) -> Iterator[ImportIssue]:
+def find_doubts(places: SourceFields) -> Iterator[ImportIssue]:
     """Yield an issue for everything that may change how the rights are read. Version 0.2 checked none of it."""
     yield from _check_unread_fields(places)
     yield from _check_conditions(places)
     yield from _check_alternatives(places)
     yield from _check_missing_numbers(places)
     yield from _check_further_grant_dates(places)
-    yield from doubts_about_owners(places)
+    yield from find_owner_column_issues(places)
     yield from _check_other_statuses(places)
     yield from _check_other_offices(places)
     yield from _check_misspelt_hints(places)
@@ -140,7 +149,7 @@ def _check_unread_fields(places: SourceFields) -> Iterator[ImportIssue]:
     if "expires" in places.choices:
         covered_fields.add("expires")
 
-    for field in NAMES:
+    for field in FIELD_NAME_PATTERNS:
         if field in covered_fields:
             continue
         if field == "number" and field not in empty_fields:
@@ -165,19 +174,19 @@ def _build_unread_field_issue(
     if not candidates:
         return None
 
-    candidates.sort(key=lambda name: not is_evident(places, field, name))  # a long list is cut off
-    message = f"not read, but perhaps the {NOUNS.get(field, field)}: {places.samples(candidates)}"
-    issue = places.ask_for(message, field, candidates, or_ignore(candidates))
+    candidates.sort(key=lambda name: not evidently_holds_field(places, field, name))  # a long list is cut off
+    message = f"not read, but perhaps the {DATE_FIELD_LABELS.get(field, field)}: {places.samples(candidates)}"
+    issue = places.ask_for_column(message, field, candidates, format_ignore_alternative(candidates))
     if field != "number":  # a missing number always stops the import, because no record could be read
-        issue = weigh(issue, places, field, candidates)
+        issue = downgrade_unless_evident(issue, places, field, candidates)
 
     if _needs_user_decision(places, field, candidates, covered_fields):
         # For a field that has values, a guess would replace what is read.
         return issue._replace(guess=()) if field in filled_fields else issue
 
     del places.choices[field]
-    is_date = field in NOUNS
-    if not is_date or field == "expires" or "registered" in map(field_at, candidates):
+    is_date = field in DATE_FIELD_LABELS
+    if not is_date or field == "expires" or "registered" in map(guess_column_field, candidates):
         return issue._replace(guess=(), stops=False)
     return None
 
@@ -186,16 +195,16 @@ def _needs_user_decision(places: SourceFields, field: str, candidates: Sequence[
     """Return whether the user should be asked to choose among the candidates, rather than get at most a note."""
     if field == "licensee":
         return False
-    if field in _FIELDS_JUDGED_BY_VALUES and not any(values_say(places, field, name) for name in candidates):
+    if field in _FIELDS_JUDGED_BY_VALUES and not any(values_match_field(places, field, name) for name in candidates):
         return False
     if field == "registered" and _is_state_decided_by_dates(places):
         return True
 
     # An expiry date makes the length of an extension unnecessary, and a status the dates of grant, end and expiry.
     values = [text for name in candidates for text in places.unused[name]]
-    if field == "extension" and not any(map(DATE.match, values)):
+    if field == "extension" and not any(map(DATE_PATTERN.match, values)):
         return "expires" not in covered_fields
-    if field in NOUNS:
+    if field in DATE_FIELD_LABELS:
         return "status" not in covered_fields
     return True
 
@@ -208,9 +217,9 @@ def _is_state_decided_by_dates(places: SourceFields) -> bool:
 def _is_redundant(places: SourceFields, field: str, values: Sequence[str]) -> bool:
     """Return whether the values of an unused place only confirm what is read anyway."""
     if field == "status":
-        default_state = state_for(Kind.TRADE_MARK, places.hints.status or "registered")
+        default_state = translate_state(Kind.TRADE_MARK, places.hints.status or "registered")
         is_registered = default_state == "registered"
-        return all(places.state(text) == default_state or (is_live(text) and is_registered) for text in values)
+        return all(places.state(text) == default_state or (is_live_status(text) and is_registered) for text in values)
     if field == "kind":
         return len(set(map(places.kind, (*values, *places.kinds)))) == 1
     return set(map(normalise_words, values)) <= {normalise_words(places.hints.owner), "0", "no", "false"}
@@ -218,20 +227,20 @@ def _is_redundant(places: SourceFields, field: str, values: Sequence[str]) -> bo
 
 def _check_owner_texts(places: SourceFields) -> Iterator[ImportIssue]:
     """Report what is unclear in the owners' names, in the files that follow no standard."""
-    owner_cells = (owners_of(row) for sheet in places.sheets if not sheet.is_standard for row in sheet.rows)
+    owner_cells = (join_row_owners(row) for sheet in places.sheets if not sheet.is_standard for row in sheet.rows)
     rows = (row for sheet in places.sheets for row in sheet.rows)
     has_owner_lists = any(sum("owner" in part for part in row.more) > 1 for row in rows)
-    yield from owner_points(dict.fromkeys(filter(None, owner_cells)), places.hints, has_items=has_owner_lists)
+    yield from find_owner_text_issues(dict.fromkeys(filter(None, owner_cells)), places.hints, has_items=has_owner_lists)
 
 
 def _check_assumed_kind(places: SourceFields) -> Iterator[ImportIssue]:
     """Report a register that is read as trade marks, but has a sign of patents."""
     if places.kinds != {"mark"} or "kind" in places.choices:
         return
-    if sign := sign_of_patents(places.sheets):
+    if sign := find_patent_column(places.sheets):
         message = f"the rights may be no trade marks, since the file has {places.samples([sign])}"
-        stops = sign not in places.unused or is_evident(places, "patent", sign)
-        yield ImportIssue(message, SAY_KIND, stops=stops)
+        stops = sign not in places.unused or evidently_holds_field(places, "patent", sign)
+        yield ImportIssue(message, KIND_REMEDY, stops=stops)
 
 
 def _check_missing_numbers(places: SourceFields) -> Iterator[ImportIssue]:
@@ -245,7 +254,9 @@ def _check_missing_numbers(places: SourceFields) -> Iterator[ImportIssue]:
         return
 
     message = f"some records have no number; not read: {places.samples(candidates, 4)}"
-    complete_places = [name for name in candidates if "application" in words_of(name) and name not in places.gaps]
+    complete_places = [
+        name for name in candidates if "application" in normalise_column_name(name) and name not in places.gaps
+    ]
     guess = (("number", places.exact(complete_places[0])),) if len(complete_places) == 1 else ()
     yield ImportIssue(message, "name a better place for 'number' in 'columns'", guess, stops=False)
 
@@ -259,10 +270,10 @@ def _check_unread_status_codes(places: SourceFields) -> Iterator[ImportIssue]:
     max_values = min(_MAX_STATUS_CODES, row_count // 2)
     candidates = []
     for name, values in places.unused.items():
-        if not 1 < len(values) <= max_values or DATE.match(values[0]) or field_at(name):
+        if not 1 < len(values) <= max_values or DATE_PATTERN.match(values[0]) or guess_column_field(name):
             continue
-        words = words_of(name)
-        if not OF_ANOTHER.search(words) and not re.search(OWNER, words):
+        words = normalise_column_name(name)
+        if not UNRELATED_SUBJECT.search(words) and not re.search(OWNER_PATTERN, words):
             candidates.append(name)
 
     if candidates:
@@ -276,8 +287,8 @@ def _check_unread_kind_codes(places: SourceFields) -> Iterator[ImportIssue]:
     lacks_state = places.fields.isdisjoint(("status", "publication", "registered")) and "status" not in places.choices
     if candidates and lacks_state and not _has_kind(places, Kind.TRADE_MARK):
         message = f"not read, but perhaps the kind code: {places.samples(candidates)}"
-        issue = places.ask_for(message, "publication", candidates, or_ignore(candidates))
-        yield weigh(issue, places, "publication", candidates)
+        issue = places.ask_for_column(message, "publication", candidates, format_ignore_alternative(candidates))
+        yield downgrade_unless_evident(issue, places, "publication", candidates)
 
 
 def _check_family_kind_codes(places: SourceFields) -> Iterator[ImportIssue]:
@@ -289,10 +300,10 @@ def _check_family_kind_codes(places: SourceFields) -> Iterator[ImportIssue]:
     for row in rows:
         number = row.get("number", "")
         has_several_codes = len(row.get("publication", "")) > 3
-        if number.startswith("WO") and has_several_codes and code_of(row) in {"B", "B2", "C"}:
+        if number.startswith("WO") and has_several_codes and find_kind_code(row) in {"B", "B2", "C"}:
             names = places.of("publication")
             message = f"{truncate(number)} has the kind codes of its whole family in {places.samples(names)}"
-            remedy = f"name the right's own code as 'publication' in 'columns', or {say_ignore(names)}"
+            remedy = f"name the right's own code as 'publication' in 'columns', or {format_ignore_remedy(names)}"
             yield ImportIssue(message, remedy)
             return
 
@@ -322,14 +333,14 @@ def _check_other_statuses(places: SourceFields) -> Iterator[ImportIssue]:
     for name in other_places:
         if re.search("(?i)/|prior|simple|group", name):  # not the right's own current status
             continue
-        if any(is_ended(state_of(value, places.office)) for value in places.unused[name]):
+        if any(is_ended_state(parse_status(value, places.office)) for value in places.unused[name]):
             ending_places.append(name)
 
     samples = places.samples(other_places, 4)
     message = f"not read, but with other statuses than {truncate(status_places[0], 200)}: {samples}"
     is_guessed = any("status" in dict(sheet.guessed) for sheet in places.sheets)
     issue = ImportIssue(message, "name the one that counts as 'status' in 'columns'", stops=is_guessed)
-    yield weigh(issue, places, "status", ending_places)
+    yield downgrade_unless_evident(issue, places, "status", ending_places)
 
 
 def _check_other_offices(places: SourceFields) -> Iterator[ImportIssue]:
@@ -340,23 +351,25 @@ def _check_other_offices(places: SourceFields) -> Iterator[ImportIssue]:
     for name, values in places.unused.items():
         codes = {text for text in values if re.fullmatch("[A-Z]{2}", text)}
         has_office_codes = places.office in codes and len(codes) > max(1, len(values) // 2)
-        words = words_of(name)
-        means_another_country = OF_ANOTHER.search(words) or re.search(f"{OWNER}|{_OTHER_COUNTRY}", words)
+        words = normalise_column_name(name)
+        means_another_country = UNRELATED_SUBJECT.search(words) or re.search(f"{OWNER_PATTERN}|{_OTHER_COUNTRY}", words)
         is_list = any(name in sheet.repeating for sheet in places.sheets if sheet.is_xml)
         if has_office_codes and not means_another_country and not is_list:
             message = f"not read, but perhaps the office of each right: {places.samples([name])}"
-            issue = places.ask_for(message, "office", [name], or_ignore([name]))
+            issue = places.ask_for_column(message, "office", [name], format_ignore_alternative([name]))
             yield issue._replace(guess=(), stops=False)
 
 
 def _check_restorations(places: SourceFields) -> Iterator[ImportIssue]:
     """Report unused dates of restoration. Without a status, the date of its lapse would end a restored right."""
     restoration = "(?:restor|reinstat|reviv)(?!.*(?:deadline|due))"
-    candidates = [name for name in places.unused_dates() if re.search(restoration, words_of(name))]
+    candidates = [
+        name for name in places.list_unused_date_columns() if re.search(restoration, normalise_column_name(name))
+    ]
     if candidates and "ended" in places.fields and "status" not in places.fields:
         message = f"not read, but a right may live again after its end: {places.samples(candidates)}"
-        issue = ImportIssue(message, f"add a column with the status, or {say_ignore(candidates)}")
-        yield weigh(issue, places, "restored", candidates)
+        issue = ImportIssue(message, f"add a column with the status, or {format_ignore_remedy(candidates)}")
+        yield downgrade_unless_evident(issue, places, "restored", candidates)
 
 
 def _check_unread_dates(places: SourceFields) -> Iterator[ImportIssue]:
@@ -373,7 +386,9 @@ def _check_unread_dates(places: SourceFields) -> Iterator[ImportIssue]:
 
     already_reported = places.likely("expires")
     candidates = [
-        name for name in places.unused_dates() if field_at(name) in {"", wanted_field} and name not in already_reported
+        name
+        for name in places.list_unused_date_columns()
+        if guess_column_field(name) in {"", wanted_field} and name not in already_reported
     ]
     available_fields = set(places.used.values()) | (places.choices.keys() - {"status"})
     if candidates and sufficient_fields.isdisjoint(available_fields):
@@ -389,7 +404,9 @@ def _check_unread_expiry_dates(places: SourceFields) -> Iterator[ImportIssue]:
 
     names = places.likely("expires")
     if not names:
-        names = [name for name in places.unused_dates() if not _DEADLINE.search(words_of(name))]
+        names = [
+            name for name in places.list_unused_date_columns() if not _DEADLINE.search(normalise_column_name(name))
+        ]
     candidates = []
     for name in names:
         days = [_try_parse_date(text, places.today) for text in places.unused[name]]
@@ -398,7 +415,7 @@ def _check_unread_expiry_dates(places: SourceFields) -> Iterator[ImportIssue]:
 
     if len(candidates) == 1:
         message = f"not read, but perhaps the expiry date: {places.samples(candidates)}"
-        issue = places.ask_for(message, "expires", candidates, or_ignore(candidates))
+        issue = places.ask_for_column(message, "expires", candidates, format_ignore_alternative(candidates))
         yield issue._replace(stops=False)
 
 
@@ -420,10 +437,10 @@ def _check_further_grant_dates(places: SourceFields) -> Iterator[ImportIssue]:
 
     path = " | ".join(map(places.exact, (*grant_places, candidates[0])))
     message = f"not read, but perhaps a further date of grant: {places.samples(candidates)}"
-    remedy = f"say 'columns: {{registered: {quote_for_scenario(path)}}}'{or_ignore(candidates)}"
+    remedy = f"say 'columns: {{registered: {quote_for_scenario(path)}}}'{format_ignore_alternative(candidates)}"
     guess = (("registered", path),) if len(candidates) == 1 else ()
     issue = ImportIssue(message, remedy, guess, topic="further grant")
-    yield weigh(issue, places, "registered", candidates)
+    yield downgrade_unless_evident(issue, places, "registered", candidates)
 
 
 def _check_shared_design_numbers(places: SourceFields) -> Iterator[ImportIssue]:
@@ -441,11 +458,11 @@ def _check_shared_design_numbers(places: SourceFields) -> Iterator[ImportIssue]:
 
     if candidates and _has_kind(places, Kind.DESIGN):
         message = f"not read, but perhaps the number of each design: {places.samples(candidates)}"
-        issue = places.ask_for(message, "number", candidates, or_ignore(candidates))
+        issue = places.ask_for_column(message, "number", candidates, format_ignore_alternative(candidates))
         yield issue._replace(stops=False)
 
 
-def misnamed(places: SourceFields) -> Iterator[ImportIssue]:
+def find_misnamed_columns(places: SourceFields) -> Iterator[ImportIssue]:
     """Yield an issue for each name in the `columns` hint that fits no place, or several."""
     matches_by_path = {path: list(dict.fromkeys(names)) for sheet in places.sheets for path, names in sheet.met.items()}
     all_names = [name for sheet in places.sheets for name in (*sheet.columns, *sheet.unused)]
@@ -453,7 +470,7 @@ def misnamed(places: SourceFields) -> Iterator[ImportIssue]:
     known_keys = set(map(_build_name_key, (*accepted_names, *matches_by_path)))
 
     for field, column in places.hints.columns:
-        paths = alternatives(column)
+        paths = split_alternatives(column)
         is_optional = column.endswith("?")
         if not is_optional and known_keys.isdisjoint(map(_build_name_key, (column, *paths))):
             remedy = did_you_mean(column, all_names) or f"the columns are {places.samples(all_names, 30)}"
@@ -463,8 +480,8 @@ def misnamed(places: SourceFields) -> Iterator[ImportIssue]:
             matches = matches_by_path.get(path, [])
             if len(matches) > 1 and "*" not in path:
                 message = f"'{truncate(path)}' fits several places: {places.samples(matches)}"
-                candidates = [name for name in matches if name == path or field_at(name) == field]
-                yield places.ask_for(message, field, candidates, "; './' stands for the record")
+                candidates = [name for name in matches if name == path or guess_column_field(name) == field]
+                yield places.ask_for_column(message, field, candidates, "; './' stands for the record")
 
 
 def _build_name_key(name: str) -> str:
@@ -478,13 +495,13 @@ def _check_conditions(places: SourceFields) -> Iterator[ImportIssue]:
     """
     if all(sheet.is_xml for sheet in places.sheets):
         for path in (places.hints.records, *places.hints.ignore):
-            if any(map(_CONDITION.fullmatch, conditions_in(path))):
+            if any(map(_CONDITION.fullmatch, list_path_conditions(path))):
                 message = f"'{truncate(path, 200)}' has a condition"
                 yield ImportIssue(message, "only 'columns' can have one; take it away")
 
     for sheet, (field, column) in product(places.sheets, places.hints.columns):
-        paths = alternatives(column)
-        conditions = conditions_in(column)
+        paths = split_alternatives(column)
+        conditions = list_path_conditions(column)
         matches = [place for path in paths for place in sheet.met.get(path, ())]
         if not conditions or not matches:
             continue
@@ -508,7 +525,7 @@ def _check_alternatives(places: SourceFields) -> Iterator[ImportIssue]:
     headings = [name for sheet in places.sheets if not sheet.is_xml for name in sheet.unused if name in places.unused]
 
     for _, column in places.hints.columns:
-        first_choice, *fallbacks = alternatives(column)
+        first_choice, *fallbacks = split_alternatives(column)
         if column.endswith("?") or normalise_words(first_choice) in found_names:
             continue
         if found_names.isdisjoint(map(normalise_words, fallbacks)):

@@ -11,14 +11,14 @@ import re
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from ipchain.register_files.cells import yes_or_no
+from ipchain.register_files.cells import parse_yes_or_no
 from ipchain.register_files.columns import normalise_words
-from ipchain.register_files.guessing import OF_ANOTHER, words_of
-from ipchain.register_files.owner_points import ASSIGNED_ON
-from ipchain.register_files.places import DATE, DOCUMENTS, SourceFields, field_at
-from ipchain.register_files.publications import holds_codes
+from ipchain.register_files.guessing import UNRELATED_SUBJECT, normalise_column_name
+from ipchain.register_files.owner_points import ASSIGNMENT_DATE_SUFFIX
+from ipchain.register_files.places import DATE_PATTERN, DOCUMENT_TYPES, SourceFields, guess_column_field
+from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import ImportIssue
-from ipchain.register_files.statuses import is_dead, is_live
+from ipchain.register_files.statuses import is_dead_status, is_live_status
 
 # Chinese, Japanese and Korean have no spaces between words, so their terms match anywhere.
 _NAME_PATTERNS: Final = {
@@ -50,18 +50,20 @@ _FILLER_WORDS: Final = re.compile(
 """Words that a column's name may have beside an event. Any other (`Active ingredient`) changes its meaning."""
 
 
-def is_evident(source: SourceFields, field: str, column: str) -> bool:
+def evidently_holds_field(source: SourceFields, field: str, column: str) -> bool:
     """Return whether both the name and the values of an unused column show that it holds this field."""
-    return _name_matches_field(field, column, source.unused[column]) and values_say(source, field, column)
+    return _name_matches_field(field, column, source.unused[column]) and values_match_field(source, field, column)
 
 
-def weigh(issue: ImportIssue, source: SourceFields, field: str, columns: Sequence[str]) -> ImportIssue:
+def downgrade_unless_evident(
+    issue: ImportIssue, source: SourceFields, field: str, columns: Sequence[str]
+) -> ImportIssue:
     """Turn an issue about these columns into a note, unless one of them evidently holds the field."""
-    stops = issue.stops and any(is_evident(source, field, column) for column in columns)
+    stops = issue.stops and any(evidently_holds_field(source, field, column) for column in columns)
     return issue._replace(stops=stops)
 
 
-def values_say(source: SourceFields, field: str, column: str) -> bool:
+def values_match_field(source: SourceFields, field: str, column: str) -> bool:
     """Return whether the values of an unused column look like values of this field."""
     values = source.unused[column]
     match field:
@@ -69,10 +71,10 @@ def values_say(source: SourceFields, field: str, column: str) -> bool:
             if _names_only_event(_FLAG_PATTERN, column) and _at_least_half_match(_is_flag, values):
                 return True
             statuses = [text for text in values if _is_status(source, text)]
-            return DOCUMENTS.issubset(map(normalise_words, values)) or len(statuses) * 3 >= len(values)
+            return DOCUMENT_TYPES.issubset(map(normalise_words, values)) or len(statuses) * 3 >= len(values)
         case "kind":
             kinds = [text for text in values if source.kind(text)]
-            return len(kinds) * 3 >= len(values) or holds_codes(column, values)
+            return len(kinds) * 3 >= len(values) or holds_kind_codes(column, values)
         case "publication":
             return all(re.fullmatch(r"[A-Z]\d?", text) for text in values)
         case "owner" | "first_name":
@@ -80,26 +82,29 @@ def values_say(source: SourceFields, field: str, column: str) -> bool:
         case "patent":  # inventors, titles or classes, which a register of marks does not have
             return not _at_least_half_match(_is_flag, values)
         case "role":
-            return any(field_at(text) == "owner" or OF_ANOTHER.search(normalise_words(text)) for text in values)
+            return any(
+                guess_column_field(text) == "owner" or UNRELATED_SUBJECT.search(normalise_words(text))
+                for text in values
+            )
         case "current":
             return _at_least_half_match(_is_flag, values)
         case _:
-            return _at_least_half_match(DATE.match, values)
+            return _at_least_half_match(DATE_PATTERN.match, values)
 
 
 def _name_matches_field(field: str, column: str, values: Sequence[str]) -> bool:
     if field in _EVENT_PATTERNS:
-        return field_at(column) == field or _names_only_event(_EVENT_PATTERNS[field], column)
+        return guess_column_field(column) == field or _names_only_event(_EVENT_PATTERNS[field], column)
     if field not in _NAME_PATTERNS:
         return False
     if field == "status" and _names_only_event(_FLAG_PATTERN, column):
         return True
-    if field == "status" and DOCUMENTS.issubset(map(normalise_words, values)):
+    if field == "status" and DOCUMENT_TYPES.issubset(map(normalise_words, values)):
         field = "kind"  # `Document type` tells applications from grants
 
     is_party_detail = field in {"role", "current", "until", "first_name", "owner_rank"}
-    words = words_of(column.rpartition("/")[2] if is_party_detail else column)
-    return field_at(column) == field or re.search(_NAME_PATTERNS[field], words) is not None
+    words = normalise_column_name(column.rpartition("/")[2] if is_party_detail else column)
+    return guess_column_field(column) == field or re.search(_NAME_PATTERNS[field], words) is not None
 
 
 def _names_only_event(pattern: str, column: str) -> bool:
@@ -108,7 +113,7 @@ def _names_only_event(pattern: str, column: str) -> bool:
     Of a path, only the last step that has more than filler words counts.
     """
     for step in reversed(column.split("/")):
-        if words := _FILLER_WORDS.sub("", words_of(step)).split():
+        if words := _FILLER_WORDS.sub("", normalise_column_name(step)).split():
             return all(re.fullmatch(pattern, word) for word in words)
     return False
 
@@ -118,16 +123,16 @@ def _at_least_half_match(predicate: Callable[[str], object], values: Sequence[st
 
 
 def _is_flag(text: str) -> bool:
-    return yes_or_no(text) is not None
+    return parse_yes_or_no(text) is not None
 
 
 def _is_status(source: SourceFields, text: str) -> bool:
     is_mapped = normalise_words(text) in {normalise_words(word) for word, _ in source.hints.statuses}
     has_letters = any(map(str.isalpha, text))
-    return is_mapped or (has_letters and bool(source.state(text) or is_dead(text) or is_live(text)))
+    return is_mapped or (has_letters and bool(source.state(text) or is_dead_status(text) or is_live_status(text)))
 
 
 def _is_name(source: SourceFields, text: str) -> bool:
-    text = ASSIGNED_ON.sub("", text)
+    text = ASSIGNMENT_DATE_SUFFIX.sub("", text)
     is_mostly_letters = sum(map(str.isalpha, text)) >= max(1, sum(map(str.isdigit, text)))
-    return is_mostly_letters and not (_is_flag(text) or DATE.match(text) or _is_status(source, text))
+    return is_mostly_letters and not (_is_flag(text) or DATE_PATTERN.match(text) or _is_status(source, text))

@@ -8,13 +8,19 @@ from collections.abc import Sequence
 from functools import lru_cache
 from typing import Final
 
-from ipchain.register_files.cells import yes_or_no
-from ipchain.register_files.columns import BY_CONTEXT, DATES, Meaning, meaning_of, normalise_words
-from ipchain.register_files.delimited import header_words
-from ipchain.register_files.paths import Place, Steps, alternatives, fits
+from ipchain.register_files.cells import parse_yes_or_no
+from ipchain.register_files.columns import (
+    CONTEXT_DEPENDENT_NAMES,
+    DATE_FIELDS,
+    ColumnMeaning,
+    find_column_meaning,
+    normalise_words,
+)
+from ipchain.register_files.delimited import split_header_words
+from ipchain.register_files.paths import PathNode, Steps, path_matches, split_alternatives
 from ipchain.register_files.records import Hints, Sheet
 
-OF_ANOTHER: Final = re.compile(
+UNRELATED_SUBJECT: Final = re.compile(
     r"priorit|priorid|senior|inventor|erfinder|designer|represent|agent|attorney|procurador|corresponden|examiner|"
     r"event|histor|former|previous|parent|child|related|cit(?:ed|ation)|famil|opp?osi|opponent|assignment|assignor|"
     r"licen[cs]|basic|hague agreement|foreign|\bpct|entity status|image|\b[ci]pcr?\b|(?:renewal|fee|payment) status"
@@ -36,30 +42,30 @@ _KIND_BY_TITLE_COLUMN: Final = {
 }
 _IPC_SYMBOL: Final = re.compile(r"\b[A-H]\d\d[A-Z] *\d+/\d\d")
 _SINGLE_VALUED_FIELDS: Final = frozenset(
-    ("number", "registration_number", "kind", "office", "words", "status", *DATES[:5])
+    ("number", "registration_number", "kind", "office", "words", "status", *DATE_FIELDS[:5])
 )
 
 _Candidate = tuple[tuple[int, int], str]
 """A path that may hold a field, after its sort key: (rank of its name, depth). The lowest key fits best."""
 
 
-def words_of(name: str) -> str:
+def normalise_column_name(name: str) -> str:
     """Turn a column's name or path into lower-case words: `applicantBag/@Name` becomes `applicant bag name`.
 
     Namespace prefixes such as `reg:` are dropped. JSON that was converted from XML still has them.
     """
-    return normalise_words(" ".join(header_words(re.sub(r"\b[a-z]{2,3}:(?=\w)", "", name[:400]))))
+    return normalise_words(" ".join(split_header_words(re.sub(r"\b[a-z]{2,3}:(?=\w)", "", name[:400]))))
 
 
 @lru_cache(maxsize=4096)
-def meaning_at(steps: Steps) -> Meaning | None:
+def guess_path_meaning(steps: Steps) -> ColumnMeaning | None:
     """Guess the field from the last steps of a path, or return None. Inside an owner, only the name is a field."""
-    step_words = (_FILLER_WORDS.sub("", words_of(step)).strip() for step in steps)
+    step_words = (_FILLER_WORDS.sub("", normalise_column_name(step)).strip() for step in steps)
     names = [words for words in step_words if words]
-    if not names or OF_ANOTHER.search(" ".join(names[:-1])):
+    if not names or UNRELATED_SUBJECT.search(" ".join(names[:-1])):
         return None
 
-    *outer_meanings, last_meaning = map(meaning_of, names)
+    *outer_meanings, last_meaning = map(find_column_meaning, names)
     if any(outer and outer.field == "owner" for outer in outer_meanings):
         for candidate in (last_meaning, *reversed(outer_meanings)):
             if candidate is None or candidate.field not in {"owner", "owner or words"}:
@@ -67,8 +73,8 @@ def meaning_at(steps: Steps) -> Meaning | None:
             if candidate.field == "owner":
                 return candidate
 
-    meaning = meaning_of(" ".join(names[-2:])) or last_meaning
-    return meaning if meaning and meaning.field not in BY_CONTEXT else None
+    meaning = find_column_meaning(" ".join(names[-2:])) or last_meaning
+    return meaning if meaning and meaning.field not in CONTEXT_DEPENDENT_NAMES else None
 
 
 def is_ignored(name: str, hints: Hints) -> bool:
@@ -77,24 +83,24 @@ def is_ignored(name: str, hints: Hints) -> bool:
     for ignored_path in hints.ignore:
         if normalise_words(ignored_path) == normalise_words(name):
             return True
-        if any(fits(ignored_path, steps[: index + 1]) for index in range(len(steps))):
+        if any(path_matches(ignored_path, steps[: index + 1]) for index in range(len(steps))):
             return True
     return False
 
 
-def may_hold(field: str, name: str, values: Sequence[str]) -> bool:
+def may_hold_field(field: str, name: str, values: Sequence[str]) -> bool:
     """Return whether a column with this name and these values can hold the field.
 
     A yes/no column is no date. Neither a row counter nor a number outside the records is the number of a right.
     """
     if field == "number" and name.startswith("../"):
         return False
-    if field == "number" and words_of(name.rpartition("/")[2]) in {"n", "no", "nr", "num"}:
+    if field == "number" and normalise_column_name(name.rpartition("/")[2]) in {"n", "no", "nr", "num"}:
         return [text.lstrip("0") for text in values[:3]] not in (["1", "2", "3"], ["", "1", "2"])
-    return field not in DATES or any(yes_or_no(text) is None for text in values)
+    return field not in DATE_FIELDS or any(parse_yes_or_no(text) is None for text in values)
 
 
-def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
+def guess_column_mapping(root: PathNode, hints: Hints) -> tuple[tuple[str, str], ...]:
     """Return (field, path) pairs with the best paths for each field that the user has not mapped.
 
     If several paths fit a field equally well, all are returned, and their values must agree.
@@ -120,27 +126,31 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
     return tuple(columns)
 
 
-def _find_candidates(root: Place, hints: Hints) -> dict[str, list[_Candidate]]:
+def _find_candidates(root: PathNode, hints: Hints) -> dict[str, list[_Candidate]]:
     """Find the paths that may hold each field, among those that the user has neither mapped nor ignored."""
-    mapped_paths = [path for _, column in hints.columns for path in alternatives(column)]
+    mapped_paths = [path for _, column in hints.columns for path in split_alternatives(column)]
     lists = (node for node in root.below()[1:] if node.is_list and (node.children or node.repeats))
     paths_in_lists = {node.path for list_node in lists for node in list_node.below()}
-    has_application_number = any("application number" in words_of(name) for name in root.children)
+    has_application_number = any("application number" in normalise_column_name(name) for name in root.children)
 
     candidates: dict[str, list[_Candidate]] = {}
     for node in root.below():
-        meaning = meaning_at(node.steps) if node.values else None
-        if not meaning or is_ignored(node.path, hints) or any(fits(path, node.steps) for path in mapped_paths):
+        meaning = guess_path_meaning(node.steps) if node.values else None
+        if not meaning or is_ignored(node.path, hints) or any(path_matches(path, node.steps) for path in mapped_paths):
             continue
-        if not may_hold(meaning.field, node.path, list(node.values)):
+        if not may_hold_field(meaning.field, node.path, list(node.values)):
             continue
-        if meaning == meaning_of("renewal date"):
+        if meaning == find_column_meaning("renewal date"):
             continue  # may be the last renewal, the next one, or a fee
         # Deep in a record, `status` and `number` may belong to anything.
-        is_vague = node.steps[1:] and words_of(node.steps[-1]) in {"status", "number", "title"}
-        if is_vague and not meaning_of(" ".join(node.steps[-2:])):
+        is_vague = node.steps[1:] and normalise_column_name(node.steps[-1]) in {"status", "number", "title"}
+        if is_vague and not find_column_meaning(" ".join(node.steps[-2:])):
             continue
-        if meaning.field == "number" and "id" in words_of(node.steps[-1]).split() and has_application_number:
+        if (
+            meaning.field == "number"
+            and "id" in normalise_column_name(node.steps[-1]).split()
+            and has_application_number
+        ):
             continue  # perhaps a database key
 
         is_single_valued = meaning.field in _SINGLE_VALUED_FIELDS
@@ -151,9 +161,9 @@ def _find_candidates(root: Place, hints: Hints) -> dict[str, list[_Candidate]]:
     return candidates
 
 
-def _rank_name(node: Place, meaning: Meaning) -> int:
+def _rank_name(node: PathNode, meaning: ColumnMeaning) -> int:
     """Rank a path by how well its name fits the field. The lowest rank wins."""
-    words = words_of(node.path)
+    words = normalise_column_name(node.path)
     if "first" in words:
         return 99
     # One application can have several designs, so a design's number wins, unless it is so short that it only counts.
@@ -162,29 +172,31 @@ def _rank_name(node: Place, meaning: Meaning) -> int:
     return meaning.rank
 
 
-def sign_of_patents(sheets: Sequence[Sheet]) -> str:
+def find_patent_column(sheets: Sequence[Sheet]) -> str:
     """Find a column that no trade mark register has, by its name or by the IPC symbols in it.
 
     Return an empty string if there is none, if the kind of right is already clear, or if any column mentions marks.
     """
     columns = {name: values for sheet in sheets for name, values in sheet.values.items() if values}
-    if any(map(kind_shown, sheets)) or re.search(_KIND_PATTERNS["trade-mark"], " ".join(map(words_of, columns))):
+    if any(map(infer_sheet_kind, sheets)) or re.search(
+        _KIND_PATTERNS["trade-mark"], " ".join(map(normalise_column_name, columns))
+    ):
         return ""
 
     name_pattern = r"inventor(?!y)|invention|locarno|\bipc\b|発明|发明|발명"
-    by_name = (name for name in columns if re.search(name_pattern, words_of(name)))
+    by_name = (name for name in columns if re.search(name_pattern, normalise_column_name(name)))
     by_symbols = (name for name, values in columns.items() if _IPC_SYMBOL.search(values[0]))
     return next(by_name, "") or next(by_symbols, "")
 
 
-def kind_shown(sheet: Sheet) -> str:
+def infer_sheet_kind(sheet: Sheet) -> str:
     """Infer the kind of right from a sheet's document numbers and column names. Empty if nothing shows it."""
     if _has_patent_documents(sheet):
         return "patent"
 
     kind = _infer_kind_from_columns(sheet)
     # Designs and utility models have a `patent holder` too, so a column such as `Utility model title` overrules it.
-    filled_columns = (words_of(name) for name, values in sheet.values.items() if values)
+    filled_columns = (normalise_column_name(name) for name, values in sheet.values.items() if values)
     title_kinds = {_KIND_BY_TITLE_COLUMN[words] for words in filled_columns if words in _KIND_BY_TITLE_COLUMN}
     if kind == "patent" and len(title_kinds) == 1:
         return title_kinds.pop()
@@ -200,13 +212,13 @@ def _has_patent_documents(sheet: Sheet) -> bool:
 
 
 def _infer_kind_from_columns(sheet: Sheet) -> str:
-    used_names = " ".join(map(words_of, (sheet.records, *sheet.columns)))
+    used_names = " ".join(map(normalise_column_name, (sheet.records, *sheet.columns)))
     for kind, pattern in _KIND_PATTERNS.items():
         if re.search(pattern, used_names):
             return kind
 
     if sheet.is_xml:
-        all_names = " ".join(words_of(name) for name in sheet.values if not name.startswith("../"))
+        all_names = " ".join(normalise_column_name(name) for name in sheet.values if not name.startswith("../"))
         for kind in ("design", "patent"):  # `mark` in the name of an unused element is too weak a sign
             if re.search(_KIND_PATTERNS[kind], all_names):
                 return kind

@@ -9,10 +9,10 @@ from functools import lru_cache
 from typing import Final, NamedTuple
 
 from ipchain.register_files.cells import is_blank
-from ipchain.register_files.guessing import words_of
-from ipchain.register_files.publications import GRANT, code_of, office_of, state_shown
+from ipchain.register_files.guessing import normalise_column_name
+from ipchain.register_files.publications import GRANT, find_kind_code, find_publishing_office, infer_state_from_code
 from ipchain.register_files.records import Hints, Row, Sheet
-from ipchain.register_files.statuses import is_dead, kind_of, state_of
+from ipchain.register_files.statuses import is_dead_status, parse_right_kind, parse_status
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.suggestions import format_short_list
@@ -57,10 +57,10 @@ class XmlHeadings:
 
 @lru_cache(maxsize=1024)
 def _is_title(element: str, name: str) -> bool:
-    return any(_TITLE_NAME.fullmatch(words_of(text)) for text in (name, f"{element} {name}"))
+    return any(_TITLE_NAME.fullmatch(normalise_column_name(text)) for text in (name, f"{element} {name}"))
 
 
-def take_headings(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
+def apply_headings(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     """Fill in the kind and status of rows from their headings, where no column gives them. Return notes on that."""
     used_headings = {"kind": _apply_kinds(sheets, hints), "status": _apply_statuses(sheets, hints)}
     notes = []
@@ -78,7 +78,7 @@ def _apply_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     """
     sheet_titles = (sheet.name.rpartition("/")[2] for sheet in sheets)  # a sheet without records counts too
     headings = (*_group_rows_by_heading(sheets, "kind", hints), *sheet_titles)
-    kinds = {said_by(heading).kind for heading in headings} - {""}
+    kinds = {parse_heading(heading).kind for heading in headings} - {""}
     if len(kinds) < 2:
         return []
 
@@ -87,7 +87,7 @@ def _apply_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     rows_by_heading.pop("", None)
     for heading, rows in rows_by_heading.items():
         for row in rows:
-            row.fields["kind"] = said_by(heading).kind
+            row.fields["kind"] = parse_heading(heading).kind
     return list(rows_by_heading)
 
 
@@ -122,7 +122,7 @@ def _apply_statuses(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
             if _shows_later_phase(row, phase):
                 continue
             if phase is not Phase.PENDING or _identify_right(row) not in no_longer_pending:
-                row.fields["status"] = said_by(heading).status
+                row.fields["status"] = parse_heading(heading).status
     return headings
 
 
@@ -134,7 +134,7 @@ def _identify_right(row: Row) -> tuple[str | None, ...]:
     return tuple(map(row.fields.get, ("kind", "office", "number")))
 
 
-class Said(NamedTuple):
+class HeadingMeaning(NamedTuple):
     """The status and the kind of right that a heading gives to the records below it. Either may be empty."""
 
     status: str = ""
@@ -142,33 +142,33 @@ class Said(NamedTuple):
 
 
 @lru_cache(maxsize=1024)
-def said_by(heading: str) -> Said:
+def parse_heading(heading: str) -> HeadingMeaning:
     """Read a heading as a status, a kind, or both (`Granted patents`). With any other word in it, it gives neither."""
-    words = _FILLER_WORDS.sub("", words_of(heading)).split()
+    words = _FILLER_WORDS.sub("", normalise_column_name(heading)).split()
     if words in (["grace"], ["grant"]):  # the sheet of a client or an attorney
-        return Said()
+        return HeadingMeaning()
 
     for cut in range(min(len(words), 5) + 1):
         head = " ".join(words[:cut])
         tail = " ".join(words[cut:])
         for status, noun in ((head, tail), (tail, head)):
             singular = re.sub("ies$", "y", noun).removesuffix("s")
-            kind = kind_of(singular)
+            kind = parse_right_kind(singular)
             if noun and not kind:
                 continue
-            if not status or state_of(status) or is_dead(status):
-                return Said(status, kind.value if kind else "")
-    return Said()
+            if not status or parse_status(status) or is_dead_status(status):
+                return HeadingMeaning(status, kind.value if kind else "")
+    return HeadingMeaning()
 
 
 def _group_rows_by_heading(sheets: Iterable[Sheet], field: str, hints: Hints) -> dict[str, list[Row]]:
     """Group the rows by the innermost heading that gives this field. Rows without one get the empty key."""
-    ignored = set(map(words_of, hints.ignore))
+    ignored = set(map(normalise_column_name, hints.ignore))
 
     @lru_cache(maxsize=1)
     def find_innermost(headings: tuple[str, ...]) -> str:
         for heading in reversed(headings):
-            if getattr(said_by(heading), field) and words_of(heading) not in ignored:
+            if getattr(parse_heading(heading), field) and normalise_column_name(heading) not in ignored:
                 return heading
         return ""
 
@@ -186,8 +186,8 @@ def _lists_rights(sheet: Sheet, hints: Hints) -> bool:
 
 @lru_cache(maxsize=1024)
 def _parse_phase(heading: str) -> Phase:
-    status = said_by(heading).status
-    return Phase.ENDED if is_dead(status) else PHASE[State(state_of(status))]
+    status = parse_heading(heading).status
+    return Phase.ENDED if is_dead_status(status) else PHASE[State(parse_status(status))]
 
 
 def _shows_later_phase(row: Row, phase: Phase) -> bool:
@@ -197,6 +197,6 @@ def _shows_later_phase(row: Row, phase: Phase) -> bool:
         return any(not is_blank(row.fields.get(field, "").strip("0")) for field in fields)
 
     if phase is Phase.PENDING:
-        is_grant = state_shown(code_of(row.fields), office_of(row.fields)) == GRANT
+        is_grant = infer_state_from_code(find_kind_code(row.fields), find_publishing_office(row.fields)) == GRANT
         return is_grant or has_any("registered", "registration_number", "ended")
     return phase is Phase.PROTECTED and has_any("ended")

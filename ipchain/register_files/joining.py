@@ -16,13 +16,20 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.register_files.cells import country_in, is_blank, is_lost, number_groups, number_in, number_key
+from ipchain.register_files.cells import (
+    is_blank,
+    is_spreadsheet_damage,
+    number_key,
+    parse_country,
+    parse_right_number,
+    split_right_number,
+)
 from ipchain.register_files.columns import normalise_words
-from ipchain.register_files.owner_points import owners_of
-from ipchain.register_files.parties import is_whole
-from ipchain.register_files.publications import code_of
-from ipchain.register_files.records import MOST_PARTIES, Fields, InvalidField, Repeat, Row, Sheet, UnreadableRegister
-from ipchain.register_files.statuses import kind_of
+from ipchain.register_files.owner_points import join_row_owners
+from ipchain.register_files.parties import is_complete_name
+from ipchain.register_files.publications import find_kind_code
+from ipchain.register_files.records import MAX_PARTIES, Fields, InvalidField, Repeat, Row, Sheet, UnreadableRegister
+from ipchain.register_files.statuses import parse_right_kind
 from ipchain.rights.legal_profile import Kind
 
 _NUMBER_FIELDS: Final = ("number", "registration_number")
@@ -31,22 +38,22 @@ _IDENTIFYING_FIELDS: Final = (*_LIFECYCLE_FIELDS, "words")
 _PARTY_DETAILS: Final = frozenset(("role", "owner_rank", "current", "until"))
 _JOINABLE_FIELDS: Final = frozenset({*_IDENTIFYING_FIELDS, "owner", "classes", "territory", "licensee"})
 
-Key = tuple[str, str]
+RightKey = tuple[str, str]
 """The register (kind of right and office) and the normalised number of a right."""
 
 
-class Gathered(Struct, gc=False):
+class JoinedRecord(Struct, gc=False):
     """All rows about one right. `first` is its first row in the main table; a `fault` refuses the record."""
 
     first: Row
     number: str
     rows: list[Row]
     fault: InvalidField | None = None
-    notices: "tuple[Gathered, ...]" = ()
+    notices: "tuple[JoinedRecord, ...]" = ()
     """Further records about this right, if nothing shows which of them is the newest."""
 
 
-class Joiner:
+class SheetJoiner:
     """Joins the sheets of one register, at least one of which must have a column of numbers.
 
     `stateless` lists the status words that say nothing about the state of a right.
@@ -79,7 +86,7 @@ class Joiner:
         self._stateless_statuses = set(map(normalise_words, stateless))
         self._spellings: dict[str, tuple[str, ...]] = {}
 
-    def records(self, published: Callable[[Row], date | None] | None = None) -> Iterator[Gathered]:
+    def records(self, published: Callable[[Row], date | None] | None = None) -> Iterator[JoinedRecord]:
         """Return the joined records in the order of the main table, without duplicates.
 
         `published` reads a row's publication date. If it is given, only the newest publication of each right is kept.
@@ -109,31 +116,31 @@ class Joiner:
 
     def _read_main_rows(
         self, published: Callable[[Row], date | None] | None
-    ) -> tuple[list[Gathered], dict[Key, list[Gathered]]]:
+    ) -> tuple[list[JoinedRecord], dict[RightKey, list[JoinedRecord]]]:
         """Start a record for each row of the main table. Return all of them, and those with a valid number by key."""
-        records: list[Gathered] = []
-        by_key: dict[Key, list[Gathered]] = {}
+        records: list[JoinedRecord] = []
+        by_key: dict[RightKey, list[JoinedRecord]] = {}
         for sheet in self.main:
             multi_design_numbers = self._find_multi_design_numbers(sheet)
             co_owner_row_ids = _find_co_owner_rows(sheet) if published else set()
-            record_above: Gathered | None = None
+            record_above: JoinedRecord | None = None
             for row in sheet.rows:
-                if record_above and id(row) in co_owner_row_ids and len(record_above.first.more) <= MOST_PARTIES:
-                    record_above.first.more += ({"owner": owners_of(row), "is_below": ""},)
+                if record_above and id(row) in co_owner_row_ids and len(record_above.first.more) <= MAX_PARTIES:
+                    record_above.first.more += ({"owner": join_row_owners(row), "is_below": ""},)
                     if "words" not in row.fields:
                         continue
 
                 text = _choose_number_text(row, multi_design_numbers)
                 try:
                     is_name = "is_name" in row.fields and len(text) <= _MAX_NAME_LENGTH and number_key(text)
-                    number = text if is_name else number_in(text, has_check_digits=self._has_check_digits)
+                    number = text if is_name else parse_right_number(text, has_check_digits=self._has_check_digits)
                 except InvalidField as fault:
-                    records.append(Gathered(row, "", [row], row.fault or fault))
+                    records.append(JoinedRecord(row, "", [row], row.fault or fault))
                     if text:
                         record_above = None
                     continue
 
-                record = Gathered(row, number, [row], row.fault)
+                record = JoinedRecord(row, number, [row], row.fault)
                 records.append(record)
                 record_above = record
                 if published:
@@ -154,7 +161,7 @@ class Joiner:
             return self._first_documents.setdefault((document[1], row.fields["filed"]), number)
         return number
 
-    def _describe_same_right(self, group: Sequence[Gathered]) -> bool:
+    def _describe_same_right(self, group: Sequence[JoinedRecord]) -> bool:
         """Return whether records with one number are about the same right.
 
         The words of a mark never change. A title may, if kind codes or a filing date show that it is the same right.
@@ -163,17 +170,17 @@ class Joiner:
         is_mark = _cached_kind_of(rows[0].fields.get("kind", self._default_kind)) in {None, Kind.TRADE_MARK}
         filing_dates = {row.fields["filed"] for row in rows if "filed" in row.fields}
         titles = {row.fields.get("words") for row in rows}
-        if all(map(owners_of, rows)):  # a notice with neither mark nor owner replaces nothing
+        if all(map(join_row_owners, rows)):  # a notice with neither mark nor owner replaces nothing
             titles.discard(None)
 
-        title_may_change = not is_mark and bool(filing_dates or all(code_of(row.fields) for row in rows))
+        title_may_change = not is_mark and bool(filing_dates or all(find_kind_code(row.fields) for row in rows))
         return len(filing_dates) < 2 and (title_may_change or len(titles) < 2)
 
     def _keep_newest(
-        self, group: list[Gathered], published: Callable[[Row], date | None], *, are_notices: bool
+        self, group: list[JoinedRecord], published: Callable[[Row], date | None], *, are_notices: bool
     ) -> None:
         """Reduce the group to its newest records, if they are publications of one right in a known order."""
-        codes = [code_of(record.first.fields) for record in group]
+        codes = [find_kind_code(record.first.fields) for record in group]
         days = [published(record.first) for record in group]
         is_dated = all(days)
         has_filing_date = any("filed" in record.first.fields for record in group)
@@ -207,7 +214,7 @@ class Joiner:
         last_classes = next(filter(None, map(_list_class_parts, reversed(earlier))), ())
 
         for row in newest:
-            is_grant = code_of(row.fields) or (_has_value(row, "registered") and "registered" not in carried)
+            is_grant = find_kind_code(row.fields) or (_has_value(row, "registered") and "registered" not in carried)
             outdated = {"expires"} if _RENEWAL.match(normalise_words(self._read_status(row))) else set()
             if last_status and not self._read_status(row) and not is_grant:
                 row.fields["status"] = last_status
@@ -237,7 +244,7 @@ class Joiner:
         """Return the same text for all spellings of a number: `16/123456` equals `16123456`, but not `161/23456`."""
         if number.isdecimal() or "is_name" in row.fields:
             return number_key(number)
-        groups = number_groups(number, country_in(row.fields.get("office", "")) or self._office)
+        groups = split_right_number(number, parse_country(row.fields.get("office", "")) or self._office)
         ungrouped = "".join(groups)
         first_spelling = self._spellings.setdefault(ungrouped, groups)
         # Short numbers coincide by chance: `101/2` is not `1012`.
@@ -250,7 +257,7 @@ class Joiner:
         # The same number in the register of another office is another right.
         return (kind.value if kind else word) + row.fields.get("office", "").upper()
 
-    def _join(self, sheet: Sheet, by_key: dict[Key, list[Gathered]]) -> None:
+    def _join(self, sheet: Sheet, by_key: dict[RightKey, list[JoinedRecord]]) -> None:
         """Add the rows of a secondary table to the records with the same number."""
         main_fields = set().union(*map(_list_fields, self.main))
         common_fields = main_fields & _list_fields(sheet)
@@ -260,14 +267,14 @@ class Joiner:
             raise UnreadableRegister(message, "name the columns with 'columns: {number: NAME}'")
 
         by_kind = "kind" in common_fields
-        record_keys: dict[Key, list[Key]] = {}  # by join key
+        record_keys: dict[RightKey, list[RightKey]] = {}  # by join key
         for key, group in by_key.items():
             if join_key := self._build_join_key(group[0].first, number_field, by_kind=by_kind):
                 record_keys.setdefault(join_key, []).append(key)
 
         # The main table's status and dates take precedence.
         overruled_fields = main_fields & {*_LIFECYCLE_FIELDS, "words", "office"}
-        blocks_by_key: dict[Key, list[list[Row]]] = {}  # a block is a run of consecutive rows with one number
+        blocks_by_key: dict[RightKey, list[list[Row]]] = {}  # a block is a run of consecutive rows with one number
         unmatched_rows: list[Row] = []
         previous_key = None
         for row in sheet.rows:
@@ -297,12 +304,12 @@ class Joiner:
                 f"{self.main[0].name}, first row {unmatched_rows[0].row}"
             )
 
-    def _build_join_key(self, row: Row, number_field: str, *, by_kind: bool) -> Key | None:
+    def _build_join_key(self, row: Row, number_field: str, *, by_kind: bool) -> RightKey | None:
         """Return the key on which a row is joined, or None if it has no valid number."""
         text = row.fields.get(number_field, "")
         if text not in self._normalised_numbers:
             try:
-                parsed_number = number_in(text, has_check_digits=self._has_check_digits)
+                parsed_number = parse_right_number(text, has_check_digits=self._has_check_digits)
                 self._normalised_numbers[text] = self._normalise_number(parsed_number, row)
             except InvalidField:
                 self._normalised_numbers[text] = ""
@@ -313,7 +320,7 @@ class Joiner:
         register = self._identify_register(row) if by_kind else ""
         return register, number
 
-    def _merge(self, group: list[Gathered], *, rows_add_up: bool, are_notices: bool) -> None:
+    def _merge(self, group: list[JoinedRecord], *, rows_add_up: bool, are_notices: bool) -> None:
         """Keep the first record of a number, with what later rows add. Mark the others as repeated or refused."""
         first = group[0]
         notices = []
@@ -333,7 +340,7 @@ class Joiner:
                 first.rows.append(later.first)
                 later.rows = []
             elif are_notices:
-                notices.append(Gathered(later.first, later.number, later.rows))
+                notices.append(JoinedRecord(later.first, later.number, later.rows))
                 later.rows = []
             else:
                 file_suffix = f" of {first.first.file}" if later.first.file != first.first.file else ""
@@ -349,7 +356,7 @@ def _choose_number_text(row: Row, multi_design_numbers: Collection[str]) -> str:
     if text in multi_design_numbers and (design := _read_design_number(row)):
         text = design if len(design) > _MAX_ORDINAL_LENGTH else f"{text}-{design}"
     if not text.strip("0") or is_blank(text):  # a placeholder
-        return registration_number(row.fields) or text
+        return read_registration_number(row.fields) or text
     return text
 
 
@@ -360,25 +367,25 @@ def _find_co_owner_rows(sheet: Sheet) -> set[int]:
     if sheet.is_xml or not any(bare_flags) or bare_flags[0]:  # a bare first row would be a heading
         return set()
 
-    known_owners = {owners_of(row) for row, is_bare in zip(sheet.rows, bare_flags, strict=True) if not is_bare}
-    owners_below = [*map(owners_of, sheet.rows[1:]), ""]
+    known_owners = {join_row_owners(row) for row, is_bare in zip(sheet.rows, bare_flags, strict=True) if not is_bare}
+    owners_below = [*map(join_row_owners, sheet.rows[1:]), ""]
     row_ids = set()
     has_clear_party = False
     owner_above = ""
     for row, is_bare, owner_below in zip(sheet.rows, bare_flags, owners_below, strict=True):
-        owner = owners_of(row)
+        owner = join_row_owners(row)
         if not is_bare:
             owner_above = owner
         elif owner not in {"", owner_above} and _PARTY_DETAILS.isdisjoint(row.fields):
             row_ids.add(id(row))
             # Such rows also hold addresses, remarks, headings, and marks without a number.
             is_alone = "words" not in row.fields and owner != owner_below
-            if is_alone and is_whole(owner, known_owners) and not re.search(r"\d|^c/o | by ", owner):
+            if is_alone and is_complete_name(owner, known_owners) and not re.search(r"\d|^c/o | by ", owner):
                 has_clear_party = True
     return row_ids if has_clear_party else set()
 
 
-def _refuse_changed_owners(groups: Sequence[Sequence[Gathered]], records: Sequence[Gathered]) -> None:
+def _refuse_changed_owners(groups: Sequence[Sequence[JoinedRecord]], records: Sequence[JoinedRecord]) -> None:
     """Refuse a right that reappears with another owner, in a file that repeats its records.
 
     Where exports overlap, records occur again further down. Another owner may then be an assignee, not a co-owner.
@@ -390,14 +397,14 @@ def _refuse_changed_owners(groups: Sequence[Sequence[Gathered]], records: Sequen
         known_owners = set()
         seen_contents = set()
         for previous, later in pairwise(group):
-            known_owners.add(owners_of(previous.first))
+            known_owners.add(join_row_owners(previous.first))
             seen_contents.add(_freeze_contents(previous))
             is_adjacent = positions[id(later)] - positions[id(previous)] == 1
             if is_adjacent or not _is_continuation(group[0].first, later.first):
                 continue
             if _freeze_contents(later) in seen_contents:
                 repeat_count += 1
-            owners = owners_of(later.first)
+            owners = join_row_owners(later.first)
             is_new_owner = owners and owners not in known_owners and "" not in known_owners
             if is_new_owner and _PARTY_DETAILS.isdisjoint(later.first.fields):
                 owner_changes.append((group[0], later.first))
@@ -410,11 +417,11 @@ def _refuse_changed_owners(groups: Sequence[Sequence[Gathered]], records: Sequen
         record.fault = record.fault or InvalidField("number", record.number, reason, remedy)
 
 
-def registration_number(fields: Fields) -> str:
+def read_registration_number(fields: Fields) -> str:
     """Return the registration number, or an empty string if the file has only zeros or a placeholder there."""
     text = fields.get("registration_number", "")
     is_number = any(map(str.isdecimal, text.strip("0.,")))
-    return _WITH_DECIMALS.sub(r"\1", text) if is_number or is_lost(text) else ""
+    return _WITH_DECIMALS.sub(r"\1", text) if is_number or is_spreadsheet_damage(text) else ""
 
 
 def _has_value(row: Row, name: str) -> bool:
@@ -426,10 +433,10 @@ def _list_class_parts(row: Row) -> tuple[Fields, ...]:
 
 
 def _read_design_number(row: Row) -> str:
-    return row.fields.get("design") or registration_number(row.fields)
+    return row.fields.get("design") or read_registration_number(row.fields)
 
 
-_cached_kind_of: Final = lru_cache(maxsize=256)(kind_of)
+_cached_kind_of: Final = lru_cache(maxsize=256)(parse_right_kind)
 _CARRIED_FIELDS: Final = ("words", "filed", "registered", "registration_number", "expires", "classes")
 _RENEWAL: Final = re.compile(
     r"(?!.*(?:\b(?:not|no(?= ren)|non|nicht|falta|sin|не)\b|未))"
@@ -474,7 +481,7 @@ def _is_self_contained(sheet: Sheet) -> bool:
 
 
 def _attach_blocks(
-    records: list[Gathered], blocks: list[list[Row]], *, is_in_same_order: bool, is_shared: bool
+    records: list[JoinedRecord], blocks: list[list[Row]], *, is_in_same_order: bool, is_shared: bool
 ) -> None:
     """Give each record of one number its own block of joined rows, or else all blocks to each record.
 
@@ -504,7 +511,7 @@ def _is_continuation(first: Row, later: Row) -> bool:
     return all(later.fields.get(name) == first.fields.get(name) for name in _IDENTIFYING_FIELDS)
 
 
-def _freeze_contents(record: Gathered) -> tuple[frozenset[tuple[str, str]], ...]:
+def _freeze_contents(record: JoinedRecord) -> tuple[frozenset[tuple[str, str]], ...]:
     """Return a record's fields in hashable form, without its number. The main row comes first."""
     parts: list[Fields] = [part for row in record.rows for part in (row.fields, *row.more)]
     return tuple(frozenset(item for item in part.items() if item[0] != "number") for part in parts)

@@ -14,15 +14,15 @@ from itertools import islice
 from typing import Any, Final, NamedTuple
 
 from ipchain.problems import truncate
-from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
-from ipchain.register_files.headings import XmlHeadings, said_by
+from ipchain.register_files.guessing import guess_column_mapping, guess_path_meaning, is_ignored
+from ipchain.register_files.headings import XmlHeadings, parse_heading
 from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
-from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
-from ipchain.register_files.publications import holds_codes
+from ipchain.register_files.paths import PathNode, PathReader, Steps, iter_children, path_matches, split_alternatives
+from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import (
-    AND,
-    MOST_CELLS,
-    MOST_RECORDS,
+    MAX_RECORDS,
+    MAX_TOTAL_CELLS,
+    VALUE_SEPARATOR,
     Fields,
     File,
     Hints,
@@ -30,11 +30,19 @@ from ipchain.register_files.records import (
     Sheet,
     UnreadableRegister,
 )
-from ipchain.register_files.safe_xml import DEEPEST, documents_in, is_xml, parse_xml, too_deep
-from ipchain.register_files.statuses import kind_of, state_of
+from ipchain.register_files.safe_xml import (
+    MAX_NESTING_DEPTH,
+    build_too_deep_error,
+    is_xml,
+    parse_xml,
+    split_xml_documents,
+)
+from ipchain.register_files.statuses import parse_right_kind, parse_status
 from ipchain.suggestions import format_short_list
 
-INLINE: Final = frozenset(("b", "i", "u", "o", "sub", "sup", "smallcapital", "smallcaps", "ins", "br", "span", "em"))
+INLINE_ELEMENTS: Final = frozenset(
+    ("b", "i", "u", "o", "sub", "sup", "smallcapital", "smallcaps", "ins", "br", "span", "em")
+)
 _OUTLINE_DOCUMENTS: Final = 200
 _OUTLINE_BYTES: Final = 256 << 10
 _MAX_ELEMENTS: Final = 1_000_000
@@ -87,8 +95,8 @@ def _convert_table_to_objects(document: object) -> object:
 
 def _parse_json_documents(name: str, raw: bytes, encoding: str) -> Iterator[Any]:
     """Yield each line of JSON Lines, or each item of the outermost list. Numbers stay strings, as written."""
-    if raw.count(b",") + 2 * (raw.count(b"{") + raw.count(b"[")) > MOST_CELLS:
-        raise UnreadableRegister(f"{name} has more than {MOST_CELLS:,} values and brackets", "take a part of it")
+    if raw.count(b",") + 2 * (raw.count(b"{") + raw.count(b"[")) > MAX_TOTAL_CELLS:
+        raise UnreadableRegister(f"{name} has more than {MAX_TOTAL_CELLS:,} values and brackets", "take a part of it")
     decoder = json.JSONDecoder(
         object_pairs_hook=_build_object, parse_int=str, parse_float=str, parse_constant=lambda _: None, strict=False
     )
@@ -107,10 +115,10 @@ def _parse_json_documents(name: str, raw: bytes, encoding: str) -> Iterator[Any]
         message = f"{name}, line {error.lineno}, column {error.colno}: the JSON is damaged ({error.msg})"
         raise UnreadableRegister(message, "export it again; a file that was cut off lacks records") from None
     except RecursionError:
-        raise too_deep(name) from None
+        raise build_too_deep_error(name) from None
 
 
-class Tree:
+class XmlTreeBuilder:
     """Converts XML parser events to JSON-like values: an attribute becomes `@name`, and text gets the empty key."""
 
     def __init__(self, file: str) -> None:
@@ -123,8 +131,8 @@ class Tree:
     def start(self, tag: str, attributes: dict[str, str]) -> None:
         """Open an element."""
         self._size += 1 + len(attributes)
-        if len(self.steps) >= DEEPEST:
-            raise too_deep(self._file)
+        if len(self.steps) >= MAX_NESTING_DEPTH:
+            raise build_too_deep_error(self._file)
         if self._size > _MAX_ELEMENTS:
             message = f"with {self._file}, the XML has over a million elements and hardly a right among them"
             raise UnreadableRegister(message, "name only the files of the register")
@@ -144,19 +152,19 @@ class Tree:
         element = _build_object([*pairs, ("", text)]) if pairs else text
         if is_record:
             self._size = 0
-        elif name.lower() in INLINE and all(key.startswith("@") for key, _ in pairs):
+        elif name.lower() in INLINE_ELEMENTS and all(key.startswith("@") for key, _ in pairs):
             self.text(text or " ")
         else:
             self._open_elements[-1][0].append((name, element))
         return element
 
 
-def outline_of(files: Sequence[File], hints: Hints) -> Place:
+def read_outline(files: Sequence[File], hints: Hints) -> PathNode:
     """Return the tree of the paths that occur at the beginning of the first files."""
     reader = PathReader()
     for name, raw in files[:20]:
         if is_xml(raw):
-            tree = Tree(name)
+            tree = XmlTreeBuilder(name)
             with suppress(UnreadableRegister):  # the sample is truncated; the whole file is checked later
                 parse_xml(name, raw[:_OUTLINE_BYTES], tree.start, partial(_end_unless_root, tree), tree.text)
             while tree.steps[1:]:
@@ -169,12 +177,12 @@ def outline_of(files: Sequence[File], hints: Hints) -> Place:
     return reader.root
 
 
-def _end_unless_root(tree: Tree, _tag: str) -> None:
+def _end_unless_root(tree: XmlTreeBuilder, _tag: str) -> None:
     if tree.steps[1:]:
         tree.end()
 
 
-def records_in(node: Place, hints: Hints, *, repeats: bool = False) -> Place:
+def find_records_node(node: PathNode, hints: Hints, *, repeats: bool = False) -> PathNode:
     """Find the element that holds one record: the outermost one that does more than wrap a list.
 
     `repeats` says that `node` lies inside a list.
@@ -185,7 +193,7 @@ def records_in(node: Place, hints: Hints, *, repeats: bool = False) -> Place:
     if not containers:
         return node
 
-    def rank_container(container: Place) -> tuple[int, int]:
+    def rank_container(container: PathNode) -> tuple[int, int]:
         descendants = container.below()
         return len(_find_fields(descendants, depth + 1, hints)), len(descendants)
 
@@ -203,29 +211,29 @@ def records_in(node: Place, hints: Hints, *, repeats: bool = False) -> Place:
         is_list_of_one = not own_fields and inner_fields >= {"number", "owner", "status"}
         is_wrapper = is_list_of_one or (not is_right and _has_digits_in_lists(inner))
     if is_wrapper or not other_leaves:
-        return records_in(inner, hints, repeats=repeats)
+        return find_records_node(inner, hints, repeats=repeats)
     return node
 
 
-def _find_fields(nodes: Sequence[Place], depth: int, hints: Hints) -> set[str]:
+def _find_fields(nodes: Sequence[PathNode], depth: int, hints: Hints) -> set[str]:
     """Find the fields that these nodes would hold, if a record began `depth` steps below the root."""
     fields = set()
     for node in nodes:
         steps = node.steps[depth:]
-        fields.update(field for field, column in hints.columns if fits(alternatives(column)[0], steps))
-        if meaning := meaning_at(steps):
+        fields.update(field for field, column in hints.columns if path_matches(split_alternatives(column)[0], steps))
+        if meaning := guess_path_meaning(steps):
             fields.add(meaning.field)
     return {field.removeprefix("registration_") for field in fields}
 
 
-def _is_group_of_records(inner: Place, inner_fields: set[str], own_fields: set[str], hints: Hints) -> bool:
+def _is_group_of_records(inner: PathNode, inner_fields: set[str], own_fields: set[str], hints: Hints) -> bool:
     """Return whether a repeated element only groups the records in its child `inner`."""
     if inner.is_list and "number" in inner_fields and not own_fields:
         return True
 
     inner_name = inner.steps[-1]
     is_mapped_from_outside = any(f"{inner_name}/" in column for _, column in hints.columns)
-    is_list_of_rights = inner.is_list and bool(said_by(inner_name).kind)
+    is_list_of_rights = inner.is_list and bool(parse_heading(inner_name).kind)
     if is_list_of_rights and "number" in inner_fields - own_fields and not is_mapped_from_outside:
         return True
 
@@ -233,7 +241,7 @@ def _is_group_of_records(inner: Place, inner_fields: set[str], own_fields: set[s
     return has_list and inner_fields >= {"number", "status"} and own_fields <= {"owner", "country"}  # grouped by owner
 
 
-def _is_single_right(own_leaves: Sequence[Place], depth: int, inner_fields: set[str], own_fields: set[str]) -> bool:
+def _is_single_right(own_leaves: Sequence[PathNode], depth: int, inner_fields: set[str], own_fields: set[str]) -> bool:
     """Return whether an element that is in no list describes a right itself."""
     if "number" in own_fields:
         if len(own_fields) > 2:
@@ -241,28 +249,28 @@ def _is_single_right(own_leaves: Sequence[Place], depth: int, inner_fields: set[
         if "number" not in inner_fields and "owner" in own_fields:
             return True
     direct_leaves = (leaf for leaf in own_leaves if len(leaf.steps) <= depth + 1)
-    return any(meaning_at(leaf.steps[depth:]) == ("number", 0) for leaf in direct_leaves)
+    return any(guess_path_meaning(leaf.steps[depth:]) == ("number", 0) for leaf in direct_leaves)
 
 
-def _has_digits_in_lists(node: Place) -> bool:
+def _has_digits_in_lists(node: PathNode) -> bool:
     lists = (descendant for descendant in node.below() if descendant.is_list)
     members = (member for list_node in lists for member in list_node.below()[1:])
     return any(re.search(r"\d", text) for member in members for text in member.values)
 
 
-def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Sheet:
+def read_nested_sheet(files: Sequence[File], hints: Hints, outline: PathNode) -> Sheet:
     """Read JSON or XML files as one sheet. Raises UnreadableRegister.
 
     A first pass learns which paths occur, so that their fields can be guessed. A second pass reads the rows.
     """
     sheet = Sheet(files[0][0] + " and others" * (len(files) > 1), {}, [], [], is_xml=True)
-    sheet.records = hints.records or f"./{records_in(outline, hints).path}"
+    sheet.records = hints.records or f"./{find_records_node(outline, hints).path}"
     record_survey = PathReader()
     outside_survey = PathReader()
 
     def survey_record(name: str, _headings: Steps, record: object) -> None:
-        if record_survey.root.records >= MOST_RECORDS:
-            raise UnreadableRegister(f"{name} has more than {MOST_RECORDS:,} records", "take a part of it")
+        if record_survey.root.records >= MAX_RECORDS:
+            raise UnreadableRegister(f"{name} has more than {MAX_RECORDS:,} records", "take a part of it")
         record_survey.read(name, 0, record)
 
     def survey_enclosure(name: str, enclosure: _Enclosure) -> None:
@@ -275,8 +283,10 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     sheet.guessed = _guess_columns(record_survey.root, hints)
 
     owner_columns = [column for field, column in (*hints.columns, *sheet.guessed) if field == "owner"]
-    owner_paths = [path for column in owner_columns for path in alternatives(column)]
-    if any(node.repeats and fits(path, node.steps) for node in record_survey.root.below() for path in owner_paths):
+    owner_paths = [path for column in owner_columns for path in split_alternatives(column)]
+    if any(
+        node.repeats and path_matches(path, node.steps) for node in record_survey.root.below() for path in owner_paths
+    ):
         hints = replace(hints, owner_separator=hints.owner_separator or NO_SEPARATOR)  # each owner has its own item
 
     _read_rows(sheet, files, hints)
@@ -284,7 +294,7 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     return sheet
 
 
-def _check_records_path(sheet: Sheet, record_root: Place, outside_root: Place, hints: Hints) -> None:
+def _check_records_path(sheet: Sheet, record_root: PathNode, outside_root: PathNode, hints: Hints) -> None:
     """Refuse a path of records that matches nothing, or a guessed one that is ambiguous. Note records it misses."""
     containers = [node for node in outside_root.below()[1:] if node.children]
     if hints.records and not record_root.records:
@@ -299,10 +309,10 @@ def _check_records_path(sheet: Sheet, record_root: Place, outside_root: Place, h
     sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in similar_paths[:5]]
 
 
-def _guess_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
+def _guess_columns(root: PathNode, hints: Hints) -> tuple[tuple[str, str], ...]:
     """Guess the (field, path) pairs by name. If none gives a number, a publication number serves as the number."""
-    guesses = guessed_columns(root, hints)
-    code_paths = [node.path for node in root.below() if holds_codes(node.path, list(node.values))]
+    guesses = guess_column_mapping(root, hints)
+    code_paths = [node.path for node in root.below() if holds_kind_codes(node.path, list(node.values))]
     if "publication" not in dict(hints.columns) and code_paths and not is_ignored(code_paths[0], hints):
         guesses += (("publication", f"./{code_paths[0]}"),)
 
@@ -320,8 +330,8 @@ def _trim_owners(parts: Sequence[Fields]) -> None:
     for part in parts:
         if not part["owner"].endswith((")", ",")):
             continue
-        names_and_countries = [column.read(name.rstrip(", ")) for name in part["owner"].split(AND)]
-        part["owner"] = AND.join(name for names, _ in names_and_countries for name in names)
+        names_and_countries = [column.read(name.rstrip(", ")) for name in part["owner"].split(VALUE_SEPARATOR)]
+        part["owner"] = VALUE_SEPARATOR.join(name for names, _ in names_and_countries for name in names)
         if country := names_and_countries[0][1]:
             part.setdefault("country", country)
 
@@ -352,7 +362,7 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
         if len(owners) > 1:
             reason = "owners stand between the records, and it is unclear which records each has"
             remedy = "put each owner and its records into one element"
-            common.fault = InvalidField("owner", AND.join(owners), reason, remedy)
+            common.fault = InvalidField("owner", VALUE_SEPARATOR.join(owners), reason, remedy)
 
         if not common.fields and not common.more:
             return
@@ -373,7 +383,7 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
     sheet.unused = [path for path in paths if path in sheet.values and path not in sheet.columns]
 
 
-def _list_relevant_outer_paths(root: Place, group_heights: set[int]) -> list[str]:
+def _list_relevant_outer_paths(root: PathNode, group_heights: set[int]) -> list[str]:
     """List the paths outside the records that may describe the rights.
 
     `group_heights` are the levels above the records at which a file has several elements. An element that occurs once
@@ -381,13 +391,13 @@ def _list_relevant_outer_paths(root: Place, group_heights: set[int]) -> list[str
     """
     parents_of_used = {node.steps[:-1] for node in root.below() if node.wanted}
 
-    def is_relevant(node: Place) -> bool:
+    def is_relevant(node: PathNode) -> bool:
         if node.steps.count("..") in group_heights or node.steps[:-1] in parents_of_used:
             return True
-        meaning = meaning_at(node.steps) if node.values else None
+        meaning = guess_path_meaning(node.steps) if node.values else None
         if meaning and meaning.field == "owner":
             return True
-        return not node.repeats and any(state_of(text) or kind_of(text) for text in node.values)
+        return not node.repeats and any(parse_status(text) or parse_right_kind(text) for text in node.values)
 
     return [node.path for node in root.below() if is_relevant(node)]
 
@@ -419,7 +429,7 @@ class _RecordSplitter:
         on_enclosure: Callable[[_Enclosure], None],
     ) -> None:
         self._name = name
-        self._record_paths = alternatives(records_path)
+        self._record_paths = split_alternatives(records_path)
         self._on_record = on_record
         self._on_enclosure = on_enclosure
         self._is_record_cache: dict[Steps, bool] = {}
@@ -435,7 +445,7 @@ class _RecordSplitter:
                 self._walk((), document)
             return
 
-        tree = Tree(self._name)
+        tree = XmlTreeBuilder(self._name)
         headings = XmlHeadings()
         counts_at_start: list[int] = []  # the record count at the start of each open element
         last_seen: dict[Steps, tuple[int, int]] = {}
@@ -461,25 +471,25 @@ class _RecordSplitter:
                 self._paths_between_records.add(steps)
             last_seen[steps] = (counts_at_start[-1], self._record_count)
 
-        for document, lines in documents_in(raw):
+        for document, lines in split_xml_documents(raw):
             parse_xml(self._name, document, start, end, tree.text, lines_above=lines)
 
     def _is_record(self, steps: Steps) -> bool:
         """Return whether the path of records matches this element, and none of the elements around it."""
         if steps not in self._is_record_cache:
-            matches = any(fits(path, steps) if path.strip("./") else not steps for path in self._record_paths)
+            matches = any(path_matches(path, steps) if path.strip("./") else not steps for path in self._record_paths)
             is_outermost_match = matches and not any(self._is_record(steps[:depth]) for depth in range(len(steps)))
             self._is_record_cache[steps] = is_outermost_match
         return self._is_record_cache[steps]
 
     def _walk(self, steps: Steps, element: object) -> None:
-        if len(steps) > DEEPEST:
-            raise too_deep(self._name)
+        if len(steps) > MAX_NESTING_DEPTH:
+            raise build_too_deep_error(self._name)
 
         count_before = self._record_count
         is_record = self._is_record(steps)
         if isinstance(element, dict | list) and not is_record:
-            for name, values, _ in children(element):
+            for name, values, _ in iter_children(element):
                 for value in values:
                     self._walk((*steps, name), value)
         if is_record or self._record_count > count_before or not steps:
@@ -495,7 +505,7 @@ class _RecordSplitter:
         elif isinstance(element, dict | list):
             rest = {
                 name: values if is_list else values[0]
-                for name, values, is_list in children(element)
+                for name, values, is_list in iter_children(element)
                 if (*steps, name) not in self._emitted_paths
             }
             between = {name: value for name, value in rest.items() if (*steps, name) in self._paths_between_records}

@@ -12,11 +12,11 @@ from typing import Final, Self
 from ipchain.problems import truncate
 from ipchain.register_files.delimited import TableRow
 
-DATE: Final = "dd-mmm"
+DATE_FORMAT: Final = "dd-mmm"
 """Stands for every date format. A text that the spreadsheet has turned into a date is lost, whatever the format."""
-BUILT_IN: Final = {
+BUILT_IN_FORMATS: Final = {
     "0": "General", "1": "0", "2": "0.00", "3": "#,##0", "4": "#,##0.00", "9": "0%", "10": "0.00%", "49": "@",
-    **dict.fromkeys(map(str, (*range(14, 23), 45, 46, 47)), DATE),
+    **dict.fromkeys(map(str, (*range(14, 23), 45, 46, 47)), DATE_FORMAT),
 }  # fmt: skip
 """The format codes that need no definition in the workbook, by `numFmtId`."""
 
@@ -28,7 +28,7 @@ _LITERAL: Final = re.compile(r'"(.*)"|\\(.)|\[\$([^-]*).*]|[_*].|\[(?:[A-Za-z]{3
 _PLACEHOLDERS: Final = re.compile(r"(#*0*)(?:\.(0*#*))?")
 
 
-class Formatted(str):
+class FormattedCell(str):
     """The raw value of a cell with its format `code`, which is empty if it is unknown."""
 
     __slots__ = ("code",)
@@ -41,17 +41,17 @@ class Formatted(str):
         return cell
 
 
-def is_for_numbers(code: str) -> bool:
+def is_number_format(code: str) -> bool:
     """Return False for a date or time format, and for one that changes nothing."""
     return code.casefold() not in {"general", "@"} and set("dmyhs").isdisjoint(_TOKEN.findall(code.casefold()))
 
 
-def shown(value: str, code: str) -> str:
+def format_cell_value(value: str, code: str) -> str:
     """Return the text that a cell with this value and format code displays.
 
     Return an empty string if the format rounds or hides the number, or has a condition, a fraction or an exponent.
     """
-    if code == DATE:
+    if code == DATE_FORMAT:
         return f"{value[8:10]}-{_MONTHS[int(value[5:7]) - 1]}"
     if not re.fullmatch(r"-?\d{1,15}(?:\.\d+)?", value) or re.search(r"\[[<=>]", code):
         return ""
@@ -123,7 +123,7 @@ def _fill_placeholders(number: str, pattern: str) -> list[str]:
     return texts
 
 
-def as_shown(
+def apply_number_formats(
     name: str, header: TableRow, rows: Sequence[TableRow], fields: Mapping[str, str]
 ) -> tuple[list[TableRow], list[str]]:
     """Replace raw values by their displayed text in the columns of numbers, classes, words and parties.
@@ -139,9 +139,9 @@ def as_shown(
         unsupported_rows = []
         for index, row in enumerate(formatted_rows):
             cell = row.cell(column)
-            if not isinstance(cell, Formatted) or (cell.code == DATE and fields[title] not in _TEXT_FIELDS):
+            if not isinstance(cell, FormattedCell) or (cell.code == DATE_FORMAT and fields[title] not in _TEXT_FIELDS):
                 continue
-            if text := shown(cell, cell.code):
+            if text := format_cell_value(cell, cell.code):
                 formatted_rows[index] = row._replace(cells=(*row.cells[:column], text, *row.cells[column + 1 :]))
             else:
                 unsupported_rows.append(row)

@@ -10,16 +10,16 @@ from datetime import date
 from typing import Final
 
 from ipchain.problems import truncate
-from ipchain.register_files.dates import order_shown
-from ipchain.register_files.doubts import SAY_KIND, doubts, misnamed, missing
+from ipchain.register_files.dates import infer_date_order
+from ipchain.register_files.doubts import KIND_REMEDY, find_doubts, find_misnamed_columns, find_missing_fields
 from ipchain.register_files.guessing import (
-    kind_shown,
-    sign_of_patents,
+    find_patent_column,
+    infer_sheet_kind,
 )
-from ipchain.register_files.owner_places import parties
-from ipchain.register_files.owner_points import owner_points, unclear_owners_point
-from ipchain.register_files.parties import names_in
-from ipchain.register_files.places import SourceFields, say_ignore
+from ipchain.register_files.owner_places import find_party_list_issues
+from ipchain.register_files.owner_points import build_unclear_owners_issue, find_owner_text_issues
+from ipchain.register_files.parties import parse_party_names
+from ipchain.register_files.places import SourceFields, format_ignore_remedy
 from ipchain.register_files.records import (
     NO_STATE,
     REFUSE,
@@ -30,7 +30,7 @@ from ipchain.register_files.records import (
     Sheet,
     UnreadableRegister,
 )
-from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead, is_live
+from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead_status, is_live_status
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.suggestions import format_short_list
 
@@ -47,7 +47,7 @@ class OpenPoints(UnreadableRegister):
         super().__init__(f"{name}: {points[0].said}", points[0].remedy, (*further_lines, offer))
 
 
-class Survey(SourceFields):
+class ImportSurvey(SourceFields):
     """The issues found in a register's files. `points` stop the import; `lesser` ones alone are only notes."""
 
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, office: str, today: date) -> None:
@@ -56,9 +56,9 @@ class Survey(SourceFields):
         """The likely owners for each ambiguous text. It is filled once the records have been read."""
         self._refused_statuses: list[str] = []
 
-        issues = [*misnamed(self), *missing(self)]
+        issues = [*find_misnamed_columns(self), *find_missing_fields(self)]
         if not hints.old_reading:
-            issues += doubts(self)
+            issues += find_doubts(self)
         self.points = [issue for issue in issues if issue.stops]
         if not self.points and {"number", "registration_number"}.isdisjoint(self.used.values()):
             self.points.append(ImportIssue("no column is left for the number", "name one, and for no other field"))
@@ -82,7 +82,7 @@ class Survey(SourceFields):
 
         user_columns = [(field, column) for field, column in self.hints.columns if field not in guessed_fields]
         kind = self.hints.kind
-        if not kind and sign_of_patents(self.sheets):
+        if not kind and find_patent_column(self.sheets):
             kind = "patent"
         # An unknown status would hide the other faults of its record.
         statuses = (*self.hints.statuses, *((word, NO_STATE) for word in self.unknown("status")))
@@ -90,7 +90,7 @@ class Survey(SourceFields):
         if not default_status and not self.gaps.isdisjoint(self.of("status")[:1]):
             default_status = "registered"
         return replace(
-            self.likely_hints(),
+            self.guess_owner_hints(),
             columns=(*user_columns, *guess),
             kind=kind,
             statuses=statuses,
@@ -98,14 +98,14 @@ class Survey(SourceFields):
             unclear_owners=self.hints.unclear_owners or REFUSE,
         )
 
-    def likely_hints(self) -> Hints:
+    def guess_owner_hints(self) -> Hints:
         """Return the user's hints, completed with the likely `owner_separator` and `owner_address`."""
         candidates = [self.hints, *(issue.likely for issue in self.points if issue.likely)]
         separator = next((hints.owner_separator for hints in candidates if hints.owner_separator), "")
         has_address = next((hints.owner_address for hints in candidates if hints.owner_address is not None), None)
         return replace(self.hints, owner_separator=separator, owner_address=has_address)
 
-    def add_lesser_points(self) -> None:
+    def add_minor_issues(self) -> None:
         """Add the issues that would not stop an import alone, also for the columns that the user may still choose."""
         self.points += self.lesser
         if "number" in self.choices and self.sheets[0].records and not self.hints.records:
@@ -113,8 +113,8 @@ class Survey(SourceFields):
             self.points.append(ImportIssue(message, "if they are not, say 'records: PATH'"))
         self._add_status_issues()
         self._add_date_order_issue()
-        if self.kinds == {"mark"} and "kind" not in self.choices and not any(map(kind_shown, self.sheets)):
-            self.add([ImportIssue("nothing shows the kind of right", SAY_KIND)])
+        if self.kinds == {"mark"} and "kind" not in self.choices and not any(map(infer_sheet_kind, self.sheets)):
+            self.add([ImportIssue("nothing shows the kind of right", KIND_REMEDY)])
         self._add_owner_issues()
 
     def _add_status_issues(self) -> None:
@@ -134,7 +134,7 @@ class Survey(SourceFields):
     def _add_date_order_issue(self) -> None:
         texts = (text for values in self.values.values() for text in values)
         dates = [text for text in texts if re.match(r"\d\d?[-/]\d\d?[-/]\d\d", text)]
-        if dates and not (self.hints.dates or self.sheets[0].date_order or order_shown(dates)):
+        if dates and not (self.hints.dates or self.sheets[0].date_order or infer_date_order(dates)):
             remedy = "say 'dates: day-first' or 'dates: month-first'"
             self.points.append(ImportIssue("day or month may come first", remedy))
 
@@ -143,11 +143,13 @@ class Survey(SourceFields):
         candidate_columns: Iterable[str] = ()
         if "owner" in self.choices:
             candidate_columns = self.choices["owner"] or self.unused
-        self.add(issue._replace(guess=()) for issue in parties(self, self.choices.get("owner", ())))
+        self.add(issue._replace(guess=()) for issue in find_party_list_issues(self, self.choices.get("owner", ())))
 
         for column in candidate_columns:
-            texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(column, ())]
-            issues = (issue for issue in owner_points(texts, self.hints) if issue.stops or self.choices["owner"])
+            texts = [parse_party_names(text, self.hints.owner_separator) for text in self.values.get(column, ())]
+            issues = (
+                issue for issue in find_owner_text_issues(texts, self.hints) if issue.stops or self.choices["owner"]
+            )
             prefix = f"among the first values of {truncate(column, 200)}, "
             self.add(issue._replace(said=prefix + issue.said) for issue in issues)
 
@@ -156,7 +158,7 @@ class Survey(SourceFields):
         raised_topics = {issue.topic or issue.remedy for issue in self.points}
         self.points += [issue for issue in issues if (issue.topic or issue.remedy) not in raised_topics]
 
-    def add_refusals(self, refusals: Sequence[Refusal], trial: "Survey") -> None:
+    def add_refusals(self, refusals: Sequence[Refusal], trial: "ImportSurvey") -> None:
         """Add the most frequent causes for which a `trial` import refused records, unless they are already raised."""
         raised_remedies = {issue.remedy for issue in self.points}
         raised_statuses = {"", *self.unknown("status")}
@@ -176,7 +178,7 @@ class Survey(SourceFields):
         for group in sorted(by_cause.values(), key=len, reverse=True)[:_MAX_CAUSES]:
             self.points.append(_summarise_refusals(group, trial))
         if self.likely_owners:
-            self.points.append(unclear_owners_point(len(self.likely_owners)))
+            self.points.append(build_unclear_owners_issue(len(self.likely_owners)))
 
     def unknown(self, field: str) -> list[str]:
         """List the words for the status or the kind (`field`) that have no known meaning."""
@@ -188,18 +190,20 @@ class Survey(SourceFields):
         is_yes_no_column = "status" not in self.choices and row_statuses <= {None, "live", NOT_IN_FORCE}
         if is_yes_no_column:
             words = {}
-        unknown_words = (word for word in words if not (self.state(word) or is_dead(word) or is_live(word)))
+        unknown_words = (
+            word for word in words if not (self.state(word) or is_dead_status(word) or is_live_status(word))
+        )
         return list(dict.fromkeys((*unknown_words, *self._refused_statuses)))
 
 
-def _summarise_refusals(refusals: Sequence[Refusal], trial: Survey) -> ImportIssue:
+def _summarise_refusals(refusals: Sequence[Refusal], trial: ImportSurvey) -> ImportIssue:
     """Build one issue from refusals that have the same cause."""
     first = refusals[0]
     values = format_short_list(dict.fromkeys(f"'{truncate(refusal.value)}'" for refusal in refusals), 5)
     message = f"{len(refusals):,} would not be taken, first row {first.row}: {first.field} {values}: {first.why}"
 
     ignorable = [column for column, field in trial.used.items() if field == first.field and field in _OPTIONAL_FIELDS]
-    alternative = f", or {say_ignore(ignorable)}" if ignorable else ""
+    alternative = f", or {format_ignore_remedy(ignorable)}" if ignorable else ""
     if first.field == "number" and (other_columns := trial.likely("number")):
         alternative = f", or name another place: {trial.samples(other_columns, 4)}"
     return ImportIssue(message, first.remedy + alternative)

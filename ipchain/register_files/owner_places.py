@@ -10,26 +10,35 @@ from itertools import cycle, islice, product
 from typing import Final
 
 from ipchain.problems import truncate
-from ipchain.register_files.cells import is_blank, yes_or_no
-from ipchain.register_files.columns import meaning_of, normalise_words
-from ipchain.register_files.evidence import is_evident, values_say, weigh
+from ipchain.register_files.cells import is_blank, parse_yes_or_no
+from ipchain.register_files.columns import find_column_meaning, normalise_words
+from ipchain.register_files.evidence import downgrade_unless_evident, evidently_holds_field, values_match_field
 from ipchain.register_files.guessing import (
-    OF_ANOTHER,
-    words_of,
+    UNRELATED_SUBJECT,
+    normalise_column_name,
 )
-from ipchain.register_files.owner_points import ASSIGNED_ON, owners_of
-from ipchain.register_files.parties import letters_of
-from ipchain.register_files.paths import SPELLING, conditions_in, fits
-from ipchain.register_files.places import OWNER, SourceFields, field_at, has_names, or_ignore, say_ignore
+from ipchain.register_files.owner_points import ASSIGNMENT_DATE_SUFFIX, join_row_owners
+from ipchain.register_files.parties import normalise_party_name
+from ipchain.register_files.paths import SPELLING_KEY, list_path_conditions, path_matches
+from ipchain.register_files.places import (
+    OWNER_PATTERN,
+    SourceFields,
+    format_ignore_alternative,
+    format_ignore_remedy,
+    guess_column_field,
+    may_hold_party_names,
+)
 from ipchain.register_files.records import (
-    AND,
+    VALUE_SEPARATOR,
     ImportIssue,
     Sheet,
 )
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.suggestions import format_short_list
 
-_CO_OWNER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{OWNER})|共有|共同")
+_CO_OWNER: Final = re.compile(
+    rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{OWNER_PATTERN})|共有|共同"
+)
 _HOLDER: Final = re.compile("assignee|owner|holder|proprietor|privilege")
 _PRESENT_OWNER: Final = re.compile(
     r"(?i)(?:current|latest|present|new)?[ _-]?(?:owner|holder|assignee|proprietor)s?\W*(?:current|latest|as of|\d|$)"
@@ -43,11 +52,11 @@ _PARTY_DETAIL_PATTERNS: Final = {
 }  # fmt: skip
 
 
-def doubts_about_owners(source: SourceFields) -> Iterator[ImportIssue]:
+def find_owner_column_issues(source: SourceFields) -> Iterator[ImportIssue]:
     """Yield issues about co-owners and later owners that are not read, and about parties that may not be owners."""
     yield from _check_unread_owners(source)
     yield from _check_ownerless_records(source)
-    yield from parties(source, _list_owner_columns(source))
+    yield from find_party_list_issues(source, _list_owner_columns(source))
     yield from _check_omitted_roles(source)
     yield from _check_creditors_as_owners(source)
     yield from _check_later_notices(source)
@@ -76,23 +85,25 @@ def _check_unread_owners(source: SourceFields) -> Iterator[ImportIssue]:
     owner_columns = _list_owner_columns(source)
     owner_stems = {_strip_ordinal(column) for column in owner_columns}
     owner_names = {text for column in owner_columns for text in source.values.get(column, ())}
-    party_columns = [column for column, values in source.unused.items() if owner_columns and has_names(column, values)]
+    party_columns = [
+        column for column, values in source.unused.items() if owner_columns and may_hold_party_names(column, values)
+    ]
 
     def may_name_co_owner(column: str) -> bool:
-        if not _CO_OWNER.search(words_of(column)) and _strip_ordinal(column) not in owner_stems:
+        if not _CO_OWNER.search(normalise_column_name(column)) and _strip_ordinal(column) not in owner_stems:
             return False
-        repeats_first_owner = "first" in words_of(column) and owner_names.issuperset(source.unused[column])
+        repeats_first_owner = "first" in normalise_column_name(column) and owner_names.issuperset(source.unused[column])
         return not repeats_first_owner
 
     def evidently_names_owner(column: str) -> bool:
         if _strip_ordinal(column) in owner_stems:  # `Partner 2` needs no better name if the owner is in `Partner`
-            return values_say(source, "owner", column)
-        return is_evident(source, "owner", column)
+            return values_match_field(source, "owner", column)
+        return evidently_holds_field(source, "owner", column)
 
     co_owner_columns = list(filter(may_name_co_owner, party_columns))
     if co_owner_columns:
         paths = [*(_list_mapped_owner_paths(source) or owner_columns), *co_owner_columns]
-        remedy = _suggest_owner_paths(paths) + or_ignore(co_owner_columns)
+        remedy = _suggest_owner_paths(paths) + format_ignore_alternative(co_owner_columns)
         message = f"not read, but perhaps a further owner: {source.samples(co_owner_columns)}"
         stops = any(map(evidently_names_owner, co_owner_columns))
         guess = tuple(("owner", path) for path in paths) if stops else ()
@@ -119,7 +130,7 @@ def _check_ownerless_records(source: SourceFields) -> Iterator[ImportIssue]:
         return
 
     rows = (row for sheet in source.sheets if "owner" in sheet.columns.values() for row in sheet.rows)
-    if any(is_blank(owners_of(row)) for row in rows):
+    if any(is_blank(join_row_owners(row)) for row in rows):
         message = f"some records have no owner; not read: {source.samples(candidates, 4)}"
         path = quote_for_scenario(" | ".join(map(source.exact, (owner_columns[0], candidates[0]))))
         yield ImportIssue(message, f"say 'columns: {{owner: {path}}}' if it stands there", stops=False)
@@ -132,20 +143,24 @@ def _check_later_owners(
 
     A `Case owner` is a clerk, so only an unambiguous column name stops the import of a table.
     """
-    holder_columns = [column for column in party_columns if _HOLDER.search(words_of(column))]
+    holder_columns = [column for column in party_columns if _HOLDER.search(normalise_column_name(column))]
     containers = {column.partition("/")[0] for column in holder_columns} - source.values.keys()
     owner_columns = [column for column in owner_columns if column not in containers]
-    known_owners = {letters_of(text) for column in owner_columns for text in source.values.get(column, ())}
+    known_owners = {normalise_party_name(text) for column in owner_columns for text in source.values.get(column, ())}
 
     def has_new_names(column: str) -> bool:
-        return not known_owners.issuperset(letters_of(ASSIGNED_ON.sub("", text)) for text in source.unused[column])
+        return not known_owners.issuperset(
+            normalise_party_name(ASSIGNMENT_DATE_SUFFIX.sub("", text)) for text in source.unused[column]
+        )
 
     columns_with_new_names = list(filter(has_new_names, holder_columns))
     non_standard_sheets = [sheet for sheet in source.sheets if not sheet.is_standard]
     reads_applicants = bool(owner_columns) and all(map(_is_applicant_column, owner_columns))
     candidates = []
     if non_standard_sheets and reads_applicants and not _list_mapped_owner_paths(source):
-        candidates = [column for column in holder_columns if not OF_ANOTHER.search(words_of(column))]
+        candidates = [
+            column for column in holder_columns if not UNRELATED_SUBJECT.search(normalise_column_name(column))
+        ]
 
     if candidates:
         clear_columns = _find_clear_holder_columns(source, candidates)
@@ -155,40 +170,53 @@ def _check_later_owners(
         suspects = candidates if source.sheets[0].records else clear_columns
         yield ImportIssue(
             f"{message}; see {source.samples(holder_columns)}",
-            _suggest_owner_paths(paths) + or_ignore(holder_columns),
+            _suggest_owner_paths(paths) + format_ignore_alternative(holder_columns),
             tuple(("owner", path) for path in paths) if clear_columns else (),
-            stops=any(column in columns_with_new_names and is_evident(source, "owner", column) for column in suspects),
+            stops=any(
+                column in columns_with_new_names and evidently_holds_field(source, "owner", column)
+                for column in suspects
+            ),
         )
     elif columns_with_new_names and any(sheet.is_xml for sheet in non_standard_sheets):
         message = f"not read, but perhaps an owner: {source.samples(columns_with_new_names)}"
-        yield ImportIssue(message, f"name it in 'columns'{or_ignore(columns_with_new_names)}", stops=False)
+        yield ImportIssue(
+            message, f"name it in 'columns'{format_ignore_alternative(columns_with_new_names)}", stops=False
+        )
 
 
 def _is_applicant_column(column: str) -> bool:
-    return "applicant" in words_of(column) or meaning_of(column) == meaning_of("applicant")
+    return "applicant" in normalise_column_name(column) or find_column_meaning(column) == find_column_meaning(
+        "applicant"
+    )
 
 
 def _find_clear_holder_columns(source: SourceFields, columns: Sequence[str]) -> list[str]:
     """Find the columns whose name clearly means the present owner, or nearly so while their values are dated."""
-    if clearly_named := [column for column in columns if _PRESENT_OWNER.match(column) or field_at(column) == "owner"]:
+    if clearly_named := [
+        column for column in columns if _PRESENT_OWNER.match(column) or guess_column_field(column) == "owner"
+    ]:
         return clearly_named
-    dated_columns = (column for column in columns if all(map(ASSIGNED_ON.search, source.unused[column][:5])))
+    dated_columns = (column for column in columns if all(map(ASSIGNMENT_DATE_SUFFIX.search, source.unused[column][:5])))
     return [column for column in dated_columns if _PRESENT_OWNER.match(column.partition("(")[0])]  # `Owners (US)`
 
 
 def _check_omitted_roles(source: SourceFields) -> Iterator[ImportIssue]:
     """Report owners' roles that a condition in the user's path omits: `party[role=applicant]` loses `co-applicant`."""
     paths = _list_mapped_owner_paths(source)
-    conditions = (condition for path in paths for condition in conditions_in(path))
+    conditions = (condition for path in paths for condition in list_path_conditions(path))
     selected_roles = {normalise_words(condition.partition("=")[2]) for condition in conditions}
 
     def is_omitted_owner_role(role: str) -> bool:
         words = normalise_words(role)
-        return words not in selected_roles and bool(re.search(OWNER, words)) and not OF_ANOTHER.search(words)
+        return (
+            words not in selected_roles
+            and bool(re.search(OWNER_PATTERN, words))
+            and not UNRELATED_SUBJECT.search(words)
+        )
 
     for path, (column, values) in product(paths, source.unused.items()):
         for step, key, selected_role in re.findall(r"([^][/. ]+)\[([^]=]+)=([^]]+)\]", path):
-            if not fits(f"{step}/{key}", tuple(column.split("/"))):
+            if not path_matches(f"{step}/{key}", tuple(column.split("/"))):
                 continue
             omitted_roles = list(filter(is_omitted_owner_role, values))
             if not omitted_roles:
@@ -197,7 +225,7 @@ def _check_omitted_roles(source: SourceFields) -> Iterator[ImportIssue]:
             all_paths = [*paths, *(path.replace(f"={selected_role}]", f"={role}]") for role in omitted_roles)]
             role_list = format_short_list(map(quote_for_scenario, omitted_roles))
             message = f"'{truncate(path, 200)}' leaves out the parties that are {role_list}"
-            remedy = _suggest_owner_paths(all_paths) + or_ignore([column])
+            remedy = _suggest_owner_paths(all_paths) + format_ignore_alternative([column])
             stops = any(_CO_OWNER.search(normalise_words(role)) for role in omitted_roles)
             guess = tuple(("owner", owner_path) for owner_path in all_paths) if stops else ()
             yield ImportIssue(message, remedy, guess, stops=stops)
@@ -209,22 +237,24 @@ def _check_creditors_as_owners(source: SourceFields) -> Iterator[ImportIssue]:
     The USPTO records a security interest as an assignment, with the creditor as the assignee.
     """
     owner_columns = _list_owner_columns(source)
-    assignee_columns = [column for column in owner_columns if re.search("(?<!current )assignee", words_of(column))]
+    assignee_columns = [
+        column for column in owner_columns if re.search("(?<!current )assignee", normalise_column_name(column))
+    ]
     if not assignee_columns or _selects_owners_by_condition(source):
         return
 
     for column, values in source.unused.items():
         parent = column.rpartition("/")[0]
         is_beside_assignee = any(assignee.startswith(parent) for assignee in assignee_columns)
-        if not is_beside_assignee or "conveyance" not in words_of(column):
+        if not is_beside_assignee or "conveyance" not in normalise_column_name(column):
             continue
         if text := next(filter(_NOT_AN_ASSIGNMENT.search, values), ""):
             message = f"an assignee may be a creditor or licensee, since {truncate(column, 200)} has '{truncate(text)}'"
             remedy = "leave only the sales in the file, or choose them with [key=value] in the owner's path"
-            yield ImportIssue(message, f"{remedy}, or {say_ignore([column])}")
+            yield ImportIssue(message, f"{remedy}, or {format_ignore_remedy([column])}")
 
 
-def parties(source: SourceFields, columns: Sequence[str]) -> Iterator[ImportIssue]:
+def find_party_list_issues(source: SourceFields, columns: Sequence[str]) -> Iterator[ImportIssue]:
     """Yield issues about unread details of the parties in these owner columns.
 
     A list of parties may include agents, former owners, and the same name in two languages.
@@ -235,7 +265,9 @@ def parties(source: SourceFields, columns: Sequence[str]) -> Iterator[ImportIssu
     owner_columns = list(columns)
     for sheet in source.sheets:
         if sheet.is_xml and not sheet.is_standard and not sheet.records:
-            owner_columns += [path for path in sheet.values if path not in source.unused and field_at(path) == "owner"]
+            owner_columns += [
+                path for path in sheet.values if path not in source.unused and guess_column_field(path) == "owner"
+            ]
     yield from _check_spelling_variants(source, owner_columns)
     yield from _check_party_details(source, owner_columns)
 
@@ -244,11 +276,11 @@ def _check_spelling_variants(source: SourceFields, owner_columns: Sequence[str])
     """Report an unread key, such as `@lang`, which suggests that a list spells one owner in several ways."""
     selectors = dict.fromkeys(selector for column in owner_columns for selector in source.selectors(column))
     for selector in selectors:
-        if selector not in source.unused or not SPELLING.search(words_of(selector.rpartition("/")[2])):
+        if selector not in source.unused or not SPELLING_KEY.search(normalise_column_name(selector.rpartition("/")[2])):
             continue
         message = f"not read, but it may be one owner in several spellings: {source.samples([selector])}"
-        remedy = f"write {source.conditions(selector)} in the owner's path{or_ignore([selector])}"
-        has_co_owners = [AND in owners_of(row) for sheet in source.sheets for row in sheet.rows]
+        remedy = f"write {source.conditions(selector)} in the owner's path{format_ignore_alternative([selector])}"
+        has_co_owners = [VALUE_SEPARATOR in join_row_owners(row) for sheet in source.sheets for row in sheet.rows]
         most_have_co_owners = sum(has_co_owners) * 2 > len(has_co_owners)
         yield ImportIssue(message, remedy, stops=bool(source.sheets[0].records) or most_have_co_owners)
 
@@ -258,7 +290,7 @@ def _check_party_details(source: SourceFields, owner_columns: Sequence[str]) -> 
     party_elements = {*owner_columns, *(column.rpartition("/")[0] for column in owner_columns)} - {""}
     for column in owner_columns:
         grandparent = column.rsplit("/", 2)[0]
-        if re.search(OWNER, words_of(grandparent.rpartition("/")[2])):
+        if re.search(OWNER_PATTERN, normalise_column_name(grandparent.rpartition("/")[2])):
             party_elements.add(grandparent)
 
     for column, values in source.unused.items():
@@ -271,24 +303,24 @@ def _check_party_details(source: SourceFields, owner_columns: Sequence[str]) -> 
 
         message = f"not read, but it may say which parties own the right: {source.samples([column])}"
         needs_records = field == "owner_rank" and not source.sheets[0].records
-        remedy_suffix = (" and 'records: PATH'" if needs_records else "") + or_ignore([column])
-        issue = source.ask_for(message, field, [column], remedy_suffix)
-        yield weigh(issue, source, field, [column])
+        remedy_suffix = (" and 'records: PATH'" if needs_records else "") + format_ignore_alternative([column])
+        issue = source.ask_for_column(message, field, [column], remedy_suffix)
+        yield downgrade_unless_evident(issue, source, field, [column])
 
 
 def _guess_detail_field(key: str, values: Sequence[str]) -> str:
     """Guess which detail of a party an element holds. Return an empty string if it seems to hold none."""
     for field, pattern in _PARTY_DETAIL_PATTERNS.items():
-        if re.search(pattern, words_of(key)):
+        if re.search(pattern, normalise_column_name(key)):
             return field
-    return "role" if any(OF_ANOTHER.fullmatch(normalise_words(text)) for text in values) else ""
+    return "role" if any(UNRELATED_SUBJECT.fullmatch(normalise_words(text)) for text in values) else ""
 
 
 def _is_redundant_detail(source: SourceFields, field: str, column: str, owner_columns: Sequence[str]) -> bool:
     """Return whether reading this detail of the parties would leave the owners as they are."""
     values = source.unused[column]
     if len(values) == 1:
-        are_all_owners = field_at(values[0]) == "owner" if field == "role" else yes_or_no(values[0])
+        are_all_owners = guess_column_field(values[0]) == "owner" if field == "role" else parse_yes_or_no(values[0])
         if are_all_owners:
             return True
     if field == "owner_rank":
@@ -309,18 +341,20 @@ def _check_later_notices(source: SourceFields) -> Iterator[ImportIssue]:
 
     for sheet in source.sheets:
         varying_columns = sheet.unused if sheet.is_xml else sheet.repeating
-        date_columns = [column for column in source.unused_dates() if column in varying_columns]
+        date_columns = [column for column in source.list_unused_date_columns() if column in varying_columns]
         if not sheet.is_table or not date_columns or {"status", "filed"}.isdisjoint(sheet.columns.values()):
             continue
 
-        rights_and_owners = {(tuple(map(row.fields.get, _IDENTIFYING_FIELDS)), owners_of(row)) for row in sheet.rows}
+        rights_and_owners = {
+            (tuple(map(row.fields.get, _IDENTIFYING_FIELDS)), join_row_owners(row)) for row in sheet.rows
+        }
         rows_add_owners = len(rights_and_owners) > len({right for right, _ in rights_and_owners})
-        notice_dates = [column for column in date_columns if _NOTICE_DATE.search(words_of(column))]
+        notice_dates = [column for column in date_columns if _NOTICE_DATE.search(normalise_column_name(column))]
         samples = source.samples(date_columns)
         message = f"records with one number differ, and this may show which is the newest: {samples}"
         if rows_add_owners and notice_dates:
-            issue = source.ask_for(message, "published", notice_dates, or_ignore(notice_dates))
-            yield weigh(issue, source, "published", notice_dates)
+            issue = source.ask_for_column(message, "published", notice_dates, format_ignore_alternative(notice_dates))
+            yield downgrade_unless_evident(issue, source, "published", notice_dates)
         elif rows_add_owners or not sheet.is_xml:
             yield ImportIssue(message, "name it as 'published' in 'columns' if it does", stops=False)
 
@@ -340,7 +374,7 @@ def _co_owners_share_date(sheet: Sheet, date_column: str, owner_columns: Sequenc
 def _strip_ordinal(column: str) -> str:
     """Remove ordinals and spaces from a column's name, so that `Owner 2`, `Owner B` and `Second owner` are equal."""
     ordinal_or_space = r"(?<!\d)\d\d?(?!\d)(?:st|nd|rd|th)?|\b(?:first(?! name)|second(?! name)|[abc]|i+)\b| "
-    return re.sub(ordinal_or_space, "", words_of(column)) or column
+    return re.sub(ordinal_or_space, "", normalise_column_name(column)) or column
 
 
 def _pair_holders_with_applicants(holders: Sequence[str], applicants: Sequence[str]) -> list[str]:

@@ -1,7 +1,7 @@
 """Find ambiguities in the owners' names of a register: where one name ends, and whether a text is a name at all.
 
-`owner_points` raises issues about a whole column. `evident_doubt` and `doubts_in` find the single records whose owners
-are unclear. `owner_places` deals with columns that are not read.
+`find_owner_text_issues` raises issues about a whole column. `find_doubt_in_record` and `find_doubts_across_records`
+find the single records whose owners are unclear. `owner_places` deals with columns that are not read.
 """
 
 import re
@@ -17,15 +17,15 @@ from ipchain.register_files.parties import (
     NO_SEPARATOR,
     has_address,
     has_legal_form,
+    is_complete_name,
     is_one_word,
-    is_whole,
-    listings_in,
     may_be_one_person,
-    owners_in,
-    split_at,
-    without_address,
+    rank_separators,
+    split_names,
+    split_owner_text,
+    strip_address,
 )
-from ipchain.register_files.records import AND, MOST_PARTIES, TAKE, Hints, ImportIssue, Names, Row
+from ipchain.register_files.records import MAX_PARTIES, TAKE, VALUE_SEPARATOR, Hints, ImportIssue, Names, Row
 from ipchain.register_files.tables import quote_for_scenario
 
 _AND_OTHERS: Final = re.compile(r"(?i) (?:et\.? al\.?|and others|y otr[oa]s?|e outr[oa]s?|[他외] ?\d*[名명]?)$")
@@ -36,7 +36,7 @@ _ANY_SHARE: Final = re.compile(r"\(?\d[\d.,]{0,5} ?%\)?")
 _TAX_NUMBER: Final = re.compile(r"^\d{9,14} +(?=\S)")
 """A tax number before the name. The number in the name of a Canadian numbered company is shorter."""
 _OPEN_BRACKET: Final = re.compile(r" ?\([^()\uff09]{0,200}$")
-ASSIGNED_ON: Final = re.compile(r" \(\d{4}-\d\d-\d\d\)$")
+ASSIGNMENT_DATE_SUFFIX: Final = re.compile(r" \(\d{4}-\d\d-\d\d\)$")
 _OFTEN_IN_NAMES: Final = frozenset((",", "\uff0c", "\u3001", "&", "-", "and", "y", "e", "und", "et"))
 _RARELY_IN_NAMES: Final = frozenset("/+")
 _ORGANISATION_WORD: Final = re.compile(
@@ -59,28 +59,30 @@ _MAY_BE_SEVERAL: Final = "this may be one owner or several"
 _MAY_BE_TWO_SPELLINGS: Final = "one owner may stand here in two spellings"
 
 
-class Doubt(NamedTuple):
+class OwnerDoubt(NamedTuple):
     """Why the owners of a record are unclear, and a guess at who they are."""
 
     why: str
     guess: Names = ()
 
 
-def owners_of(row: Row) -> str:
-    """Return the owners and applicants of a row, joined by `AND`."""
-    return AND.join(
+def join_row_owners(row: Row) -> str:
+    """Return the owners and applicants of a row, joined by `VALUE_SEPARATOR`."""
+    return VALUE_SEPARATOR.join(
         part["owner"]
         for part in (row.fields, *row.more)
         if "owner" in part and part.get("role", "owner") in {"owner", "applicant"}
     )
 
 
-def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = False) -> Iterator[ImportIssue]:
+def find_owner_text_issues(cells: Collection[str], hints: Hints, *, has_items: bool = False) -> Iterator[ImportIssue]:
     """Yield issues about a column of owners as a whole: addresses in the names, and a doubtful separator.
 
     An issue stops the import only if many cells show it clearly. `has_items` means that each owner has its own element.
     """
-    owner_lists = [tuple(name for text in cell.split(AND) for name in owners_in(text)) for cell in cells]
+    owner_lists = [
+        tuple(name for text in cell.split(VALUE_SEPARATOR) for name in split_owner_text(text)) for cell in cells
+    ]
     co_owner_lists = [owners for owners in owner_lists if len(owners) > 1]
     names = dict.fromkeys(name for owners in owner_lists for name in owners)
 
@@ -89,10 +91,10 @@ def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = Fals
     if most_have_address and hints.owner_address is None:
         message = f"the name '{truncate(names_with_address[0], 100)}' seems to have an address"
         remedy = "say 'owner_address: yes' to leave it out, or else 'owner_address: no'"
-        has_owner_with_two_addresses = len(set(map(without_address, names_with_address))) < len(names_with_address)
+        has_owner_with_two_addresses = len(set(map(strip_address, names_with_address))) < len(names_with_address)
         yield ImportIssue(message, remedy, stops=has_owner_with_two_addresses, likely=Hints(owner_address=True))
     if hints.owner_address or most_have_address:
-        names = dict.fromkeys(map(without_address, names))
+        names = dict.fromkeys(map(strip_address, names))
 
     if hints.owner_separator or hints.owners or hints.unclear_owners == TAKE:
         return
@@ -104,7 +106,7 @@ def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = Fals
 
 def _check_unsplit_lists(names: Collection[str], max_tolerated: int) -> Iterator[ImportIssue]:
     """Report texts that are read as one owner but may be several. More than `max_tolerated` clear ones stop."""
-    separator, clear_lists, possible_lists = listings_in(names)[0]
+    separator, clear_lists, possible_lists = rank_separators(names)[0]
     suspects = [*clear_lists, *possible_lists]
     if not suspects:
         return
@@ -147,33 +149,33 @@ def _build_co_owner_issue(
     return ImportIssue(message, f"{remedy}; 'unclear_owners: {TAKE}' takes them as different parties", likely=likely)
 
 
-def unclear_owners_point(count: int) -> ImportIssue:
+def build_unclear_owners_issue(count: int) -> ImportIssue:
     """Build the note that tells the user how to resolve many unclear texts at once."""
     remedy = f"--write-mapping lists them to correct, and 'unclear_owners: {TAKE}' takes them as they are printed"
     return ImportIssue(f"unclear texts of owners: {count:,}", remedy, stops=False)
 
 
-def evident_doubt(texts: Names, owners: Names) -> Doubt | None:
+def find_doubt_in_record(texts: Names, owners: Names) -> OwnerDoubt | None:
     """Find a doubt that one record raises on its own, or return None. `owners` are the names read from `texts`."""
     if any(_AND_OTHERS.search(name[-12:]) for name in owners):
-        return Doubt("not all owners are named")
+        return OwnerDoubt("not all owners are named")
     if len(owners) < 2:
         return None
 
     date_by_text = {}
     for text in texts:
-        if date_suffix := ASSIGNED_ON.search(text[-13:]):
+        if date_suffix := ASSIGNMENT_DATE_SUFFIX.search(text[-13:]):
             date_by_text[text] = date_suffix[0]
     if len(set(date_by_text.values())) < 2:
         return None
     latest_date = max(date_by_text.values())
     latest_owners = tuple(text.removesuffix(latest_date) for text, day in date_by_text.items() if day == latest_date)
-    return Doubt("those with an earlier date may be former owners", latest_owners)
+    return OwnerDoubt("those with an earlier date may be former owners", latest_owners)
 
 
-def doubts_in(
+def find_doubts_across_records(
     owner_lists: Collection[Names], hints: Hints, split_lists: Collection[Names], *, has_items: bool
-) -> Iterator[tuple[Names, Doubt]]:
+) -> Iterator[tuple[Names, OwnerDoubt]]:
     """Compare the owners of all records, and yield the unclear ones with their doubt.
 
     `split_lists` are those that came from splitting one text at a separator. `has_items` means that the file has an
@@ -191,28 +193,34 @@ def doubts_in(
     split_persons = set(_find_split_persons(co_owner_lists, sole_owners))
     lists_with_variants = _find_spelling_variants(co_owner_lists, has_items=has_items)
 
-    def find_doubt(owners: Names) -> Doubt | None:
+    def find_doubt(owners: Names) -> OwnerDoubt | None:
         unconfirmed = [name for name in owners if name not in confirmed_names]
         if any(map(_PLACEHOLDER_NAME.fullmatch, unconfirmed)):
-            return Doubt("this may be no name")
+            return OwnerDoubt("this may be no name")
         if any(map(_is_garbled, unconfirmed)):
-            return Doubt("a change of encoding may have damaged the name", tuple(map(_repair_encoding, owners)))
+            return OwnerDoubt("a change of encoding may have damaged the name", tuple(map(_repair_encoding, owners)))
         if any(map(_OPEN_BRACKET.search, unconfirmed)):
-            return Doubt("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in owners))
+            return OwnerDoubt("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in owners))
         if any(name in possible_lists for name in owners):
-            return Doubt(_MAY_BE_SEVERAL, tuple(part for name in owners for part in possible_lists.get(name, (name,))))
+            return OwnerDoubt(
+                _MAY_BE_SEVERAL, tuple(part for name in owners for part in possible_lists.get(name, (name,)))
+            )
         if any(map(_ANY_SHARE.search, unconfirmed)):
-            return Doubt("a share may be left in the name", tuple(_ANY_SHARE.sub("", name).strip() for name in owners))
+            return OwnerDoubt(
+                "a share may be left in the name", tuple(_ANY_SHARE.sub("", name).strip() for name in owners)
+            )
         if any(map(_TAX_NUMBER.match, unconfirmed)):
-            return Doubt("a number may be left in the name", tuple(_TAX_NUMBER.sub("", name) for name in owners))
+            return OwnerDoubt("a number may be left in the name", tuple(_TAX_NUMBER.sub("", name) for name in owners))
         if hints.owner_address and any(map(_may_have_an_address, unconfirmed)):
-            return Doubt("an address may be left in the name", tuple(re.split(r",| ?\(", name)[0] for name in owners))
+            return OwnerDoubt(
+                "an address may be left in the name", tuple(re.split(r",| ?\(", name)[0] for name in owners)
+            )
         if owners in lists_with_variants:
-            return Doubt(_MAY_BE_TWO_SPELLINGS, _drop_repeated_parties(owners))
+            return OwnerDoubt(_MAY_BE_TWO_SPELLINGS, _drop_repeated_parties(owners))
         if owners not in split_lists:
             return None
         if owners in split_persons or not _are_separate_names(owners, hints.owner_separator, known_names):
-            return Doubt(_MAY_BE_SEVERAL, owners)
+            return OwnerDoubt(_MAY_BE_SEVERAL, owners)
         return None
 
     for owners in owner_lists:
@@ -266,20 +274,20 @@ def _find_possible_lists(names: Collection[str], hints: Hints, *, has_lists: boo
     if not hints.owner_address:
         parts_by_name.update(_split_after_known_owner(names))
 
-    for candidate, clear_lists, possible_lists in reversed(listings_in(names)):
+    for candidate, clear_lists, possible_lists in reversed(rank_separators(names)):
         if separator or has_lists:
             is_usual_separator = len(clear_lists) > 2
         else:
             is_usual_separator = bool(clear_lists) or len(possible_lists) > 2
         suspects = [*clear_lists, *possible_lists] if is_usual_separator else clear_lists
-        parts_by_name |= {name: split_at(candidate, name) for name in suspects}
+        parts_by_name |= {name: split_names(candidate, name) for name in suspects}
     return parts_by_name
 
 
 def _split_after_known_owner(names: Collection[str]) -> Iterator[tuple[str, list[str]]]:
     """Yield each name that begins with another owner of the file, with its parts."""
     for name, separator in product(names, (",", "/", ". ")):
-        parts = split_at(separator, name) if separator in name else []
+        parts = split_names(separator, name) if separator in name else []
         if len(parts) > 1 and parts[0] in names and not is_one_word(parts[0]):
             yield name, parts
 
@@ -288,7 +296,7 @@ def _split_joined_persons(names: Collection[str]) -> Iterator[tuple[str, list[st
     """Yield each name that may be several persons joined by a conjunction, with its parts."""
     for name in names:
         if conjunction := _CONJUNCTION.search(name):
-            parts = split_at(conjunction[1], name)
+            parts = split_names(conjunction[1], name)
             if len(parts) > 1 and all(map(_may_be_a_person, parts)):
                 yield name, parts
 
@@ -303,8 +311,8 @@ def _are_separated_by_spaces(names: Collection[str]) -> bool:
             head = name[:index]
             tail = name[index + 1 :]
             # `Blue River` beside `Blue River Foods Ltd` proves nothing.
-            is_head_complete = is_whole(head, () if head.isascii() else names)
-            if is_head_complete and (head in names or tail in names) and is_whole(tail, names):
+            is_head_complete = is_complete_name(head, () if head.isascii() else names)
+            if is_head_complete and (head in names or tail in names) and is_complete_name(tail, names):
                 return True
         return False
 
@@ -315,7 +323,7 @@ def _are_separated_by_spaces(names: Collection[str]) -> bool:
 def _are_separate_names(parts: Names, separator: str, known_names: Collection[str]) -> bool:
     """Return whether the parts are likely to be separate names, and not pieces of a name that has the separator."""
     if separator.casefold() in _OFTEN_IN_NAMES:
-        are_complete = all(is_whole(part, known_names) or _INDIVISIBLE_NAME.fullmatch(part) for part in parts)
+        are_complete = all(is_complete_name(part, known_names) or _INDIVISIBLE_NAME.fullmatch(part) for part in parts)
         return are_complete or all(map(_may_be_a_person, parts))
     if separator in _RARELY_IN_NAMES:
         return all(part in known_names or not is_one_word(part) for part in parts)
@@ -323,14 +331,14 @@ def _are_separate_names(parts: Names, separator: str, known_names: Collection[st
 
 
 def _may_have_an_address(name: str) -> bool:
-    parts = split_at(",", name)
-    has_town = len(parts) > 1 and not is_one_word(parts[0]) and not is_whole(name)
+    parts = split_names(",", name)
+    has_town = len(parts) > 1 and not is_one_word(parts[0]) and not is_complete_name(name)
     return has_town or re.search(r"\([^()]{0,60}[a-z]\)$", name) is not None
 
 
 def _may_be_a_person(name: str) -> bool:
     is_short = 0 < name.count(" ") < 5 and name < _FIRST_CJK
-    return is_short and not (has_legal_form(name) or is_whole(name) or _ORGANISATION_WORD.search(name))
+    return is_short and not (has_legal_form(name) or is_complete_name(name) or _ORGANISATION_WORD.search(name))
 
 
 def _find_split_persons(co_owner_lists: Sequence[Names], sole_owners: set[str]) -> list[Names]:
@@ -356,7 +364,7 @@ def _repeats_a_name(names: Names) -> bool:
 
 def _drop_repeated_parties(names: Names) -> Names:
     """Keep only the last spelling of each party."""
-    split_names = [_split_off_legal_forms(name) for name in names[:MOST_PARTIES]]
+    split_names = [_split_off_legal_forms(name) for name in names[:MAX_PARTIES]]
     pairs = combinations(enumerate(split_names), 2)
     repeated_indices = {index for (index, earlier), (_, later) in pairs if _are_alike(earlier, later)}
     return tuple(name for index, name in enumerate(names) if index not in repeated_indices)

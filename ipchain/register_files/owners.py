@@ -10,12 +10,34 @@ from datetime import date
 from typing import Final
 
 from ipchain.problems import truncate
-from ipchain.register_files.cells import country_in, is_blank, text_in
+from ipchain.register_files.cells import is_blank, parse_country, parse_text
 from ipchain.register_files.columns import normalise_words
-from ipchain.register_files.dates import DateReader, order_shown
-from ipchain.register_files.owner_points import Doubt, doubts_in, evident_doubt, unclear_owners_point
-from ipchain.register_files.parties import SHARE, checked_name, letters_of, names_in, owners_in, without_address
-from ipchain.register_files.records import AND, REFUSE, TAKE, Fields, Hints, InvalidField, Names, ParsedRight, Sheet
+from ipchain.register_files.dates import DateReader, infer_date_order
+from ipchain.register_files.owner_points import (
+    OwnerDoubt,
+    build_unclear_owners_issue,
+    find_doubt_in_record,
+    find_doubts_across_records,
+)
+from ipchain.register_files.parties import (
+    SHARE_SUFFIX,
+    normalise_party_name,
+    parse_party_names,
+    split_owner_text,
+    strip_address,
+    strip_address_checked,
+)
+from ipchain.register_files.records import (
+    REFUSE,
+    TAKE,
+    VALUE_SEPARATOR,
+    Fields,
+    Hints,
+    InvalidField,
+    Names,
+    ParsedRight,
+    Sheet,
+)
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.suggestions import format_short_list
 
@@ -47,7 +69,7 @@ class OwnerReader:
 
         column_by_field = {field: column for sheet in sheets for column, field in sheet.columns.items()}
         samples = [text for sheet in sheets for text in sheet.values.get(column_by_field.get("owner", ""), ())]
-        share_count = sum(SHARE.search(text) is not None for text in samples)
+        share_count = sum(SHARE_SUFFIX.search(text) is not None for text in samples)
         two_country_count = sum(bool(re.search(f"{_COUNTRY} ?{_COUNTRY}$", text)) for text in samples)
         self._has_shares = share_count > max(1, len(samples) // 2)
         self._has_two_countries = two_country_count * 2 > len(samples)
@@ -58,7 +80,7 @@ class OwnerReader:
         date_order = hints.dates
         if not date_order and "owner_rank" in column_by_field:
             parts = (part for sheet in sheets for row in sheet.rows for part in (row.fields, *row.more))
-            date_order = order_shown(part["owner_rank"] for part in parts if "owner_rank" in part)
+            date_order = infer_date_order(part["owner_rank"] for part in parts if "owner_rank" in part)
         self._dates = DateReader(date_order, today, is_stated=bool(hints.dates))
         self._policy = _choose_policy(sheets, hints)
 
@@ -86,7 +108,7 @@ class OwnerReader:
 
         texts = tuple(text for party in present_parties for text in _list_full_names(party))
         if any("is_below" in party for party in present_parties) and not self._find_override(texts):
-            doubt = Doubt("a row without a number stands below it, and may name a co-owner", texts)
+            doubt = OwnerDoubt("a row without a number stands below it, and may name a co-owner", texts)
             raise self._build_fault(texts, doubt)
 
         if self._hints.old_reading:
@@ -100,7 +122,7 @@ class OwnerReader:
         name_ends_with_country = country and not self._has_country_column
         if len(owners) > 1 and len(texts) > len(present_parties) and not name_ends_with_country:
             self._split_owners.add(owners)
-        return self._unwrap_lines(owners), country_in(country.partition(";")[0])
+        return self._unwrap_lines(owners), parse_country(country.partition(";")[0])
 
     def _select_present_owners(self, parties: Sequence[Fields]) -> list[Fields]:
         """Select the parties with the highest rank, and note where that may be wrong."""
@@ -124,10 +146,15 @@ class OwnerReader:
             raise InvalidField("role", roles, "no party has the role of an owner", remedy)
         raise InvalidField("owner", "", "the record has no owner", remedy)
 
-    def add_evidence(self, parts: Sequence[Fields]) -> None:
+    def add_foreign_owners(self, parts: Sequence[Fields]) -> None:
         """Remember the owners of another office's record. They help to judge other names, but raise no doubts."""
-        texts = (name for part in parts for text in part.get("owner", "").split(AND) for name in owners_in(text))
-        if names := _clean_names(map(without_address, texts) if self._hints.owner_address else texts):
+        texts = (
+            name
+            for part in parts
+            for text in part.get("owner", "").split(VALUE_SEPARATOR)
+            for name in split_owner_text(text)
+        )
+        if names := _clean_names(map(strip_address, texts) if self._hints.owner_address else texts):
             self._foreign_owners[_merge_spellings(names)] = None
 
     def unclear(self, rights: Sequence[ParsedRight]) -> dict[Names, InvalidField]:
@@ -143,7 +170,9 @@ class OwnerReader:
 
         owner_lists = self._all_owners | self._foreign_owners
         unconfirmed = self._all_owners.keys() - self._confirmed_owners
-        doubts = doubts_in(owner_lists, self._hints, self._split_owners, has_items=self._has_element_per_owner)
+        doubts = find_doubts_across_records(
+            owner_lists, self._hints, self._split_owners, has_items=self._has_element_per_owner
+        )
         faults = {
             self._unwrap_lines(owners): self._build_fault(owners, doubt)
             for owners, doubt in doubts
@@ -151,7 +180,7 @@ class OwnerReader:
         }
         if self._policy == REFUSE:
             if len(self.guesses) > 1:
-                self._notes[str(unclear_owners_point(len(self.guesses)))] = None
+                self._notes[str(build_unclear_owners_issue(len(self.guesses)))] = None
             return faults
 
         if tolerated := [faults[right.owners] for right in rights if right.owners in faults]:
@@ -167,7 +196,7 @@ class OwnerReader:
 
     def _parse_names(self, texts: Names) -> Names:
         """Extract the distinct owners from a record's texts. Raises InvalidField if they are evidently unclear."""
-        entries = [entry for text in texts for entry in owners_in(text)]
+        entries = [entry for text in texts for entry in split_owner_text(text)]
         entries = [entry for entry in entries if not re.fullmatch(_COUNTRY, entry)]  # split off by a stray separator
         if len(entries) > 1:
             entries[-1] = entries[-1].removeprefix("and ")
@@ -179,7 +208,7 @@ class OwnerReader:
             return override
         if owners and _SERIALISED_DATA.match(owners[0]):
             raise InvalidField("owner", owners[0], "this is a program's data, not a name", "export the names, or JSON")
-        if self._policy != TAKE and (doubt := evident_doubt(texts, owners)):
+        if self._policy != TAKE and (doubt := find_doubt_in_record(texts, owners)):
             raise self._build_fault(texts, doubt)
         return owners
 
@@ -190,10 +219,10 @@ class OwnerReader:
 
         if self._has_shares:
             self._notes["the share after an owner's name is left out"] = None
-            text = SHARE.sub("", text).strip()
-        name = checked_name(text) if self._hints.owner_address else text
+            text = SHARE_SUFFIX.sub("", text).strip()
+        name = strip_address_checked(text) if self._hints.owner_address else text
         if name is None:
-            raise self._build_fault((text,), Doubt("names and addresses cannot be told apart"))
+            raise self._build_fault((text,), OwnerDoubt("names and addresses cannot be told apart"))
         if self._has_two_countries:
             name = re.sub(rf"(?<=.){_COUNTRY}$", "", name)
         return (name.rstrip(", ") or name,)
@@ -210,7 +239,7 @@ class OwnerReader:
         self._confirmed_owners.add(owners)
         return owners
 
-    def _build_fault(self, texts: Names, doubt: Doubt) -> InvalidField:
+    def _build_fault(self, texts: Names, doubt: OwnerDoubt) -> InvalidField:
         """Build the fault for unclear owners, and keep the guess if the text can be a key in `owners`."""
         text = _join_texts(texts)
         key = quote_for_scenario(text, _MAX_KEY_LENGTH)
@@ -234,7 +263,7 @@ def _index_overrides(hints: Hints) -> dict[str, tuple[str, Names]]:
     """Index the entries of the `owners` hint by their text, both as written and as it would be split in a cell."""
     overrides = {}
     for text, names in hints.owners:
-        split_text = names_in(text, hints.owner_separator).split(AND)
+        split_text = parse_party_names(text, hints.owner_separator).split(VALUE_SEPARATOR)
         overrides[_join_texts(split_text)] = (text, names)
     for text, names in hints.owners:
         overrides[_join_texts((text,))] = (text, names)
@@ -244,13 +273,13 @@ def _index_overrides(hints: Hints) -> dict[str, tuple[str, Names]]:
 
 def _list_full_names(party: Fields) -> list[str]:
     """List the names in a party's `owner` field, with any `first_name` put before them."""
-    first_name = party.get("first_name", "").replace(AND, " ")
-    return [name.strip() for name in f"{first_name} {party['owner']}".split(AND)]
+    first_name = party.get("first_name", "").replace(VALUE_SEPARATOR, " ")
+    return [name.strip() for name in f"{first_name} {party['owner']}".split(VALUE_SEPARATOR)]
 
 
 def _merge_spellings(names: Names) -> Names:
     """Keep the last spelling of names that differ only in case, spaces, full stops and commas."""
-    return tuple({letters_of(name): name for name in names}.values())
+    return tuple({normalise_party_name(name): name for name in names}.values())
 
 
 def _join_texts(texts: Iterable[str]) -> str:
@@ -258,7 +287,7 @@ def _join_texts(texts: Iterable[str]) -> str:
 
 
 def _clean_names(names: Iterable[str]) -> Names:
-    return tuple(dict.fromkeys(text_in("owner", name) for name in names if not is_blank(name)))
+    return tuple(dict.fromkeys(parse_text("owner", name) for name in names if not is_blank(name)))
 
 
 def _normalise_party(party: Fields, dates: DateReader) -> Fields:
@@ -275,7 +304,7 @@ def _normalise_party(party: Fields, dates: DateReader) -> Fields:
         return party | {"owner_rank": "".join(iso_date.groups())}
     if not re.match(r"\w+\W+\w+\W+\d", rank[:40]):
         return party
-    day = dates.read("owner_rank", rank.partition(AND)[0])
+    day = dates.read("owner_rank", rank.partition(VALUE_SEPARATOR)[0])
     return party | {"owner_rank": f"{day:%Y%m%d}" if day else ""}
 
 

@@ -8,15 +8,17 @@ from datetime import date
 
 from ipchain.problems import truncate
 from ipchain.register_files import cells
-from ipchain.register_files.records import AND, EarlierFiling, Fields, InvalidField, Pledge
+from ipchain.register_files.records import VALUE_SEPARATOR, EarlierFiling, Fields, InvalidField, Pledge
 
-DateOf = Callable[[str, str], date | None]
+DateParser = Callable[[str, str], date | None]
 """Parses a date, given the name and the text of its field."""
 
 Particulars = tuple[tuple[EarlierFiling, ...], tuple[EarlierFiling, ...], tuple[Pledge, ...], date | None]
 
 
-def particulars_in(parts: Sequence[tuple[str, Fields]], parse_date: DateOf, notes: dict[str, None]) -> Particulars:
+def parse_particulars(
+    parts: Sequence[tuple[str, Fields]], parse_date: DateParser, notes: dict[str, None]
+) -> Particulars:
     """Return the priority claims, the basic marks, the pledges, and the day on which the next fee is due.
 
     `parts` are the record's rows and elements, each with its file. Faults are added to the ordered set `notes`.
@@ -41,18 +43,22 @@ def particulars_in(parts: Sequence[tuple[str, Fields]], parse_date: DateOf, note
     return tuple(dict.fromkeys(priorities)), tuple(basic_marks), tuple(dict.fromkeys(pledges)), fee_due
 
 
-def _parse_earlier_filing(part: Fields, prefix: str, parse_date: DateOf) -> EarlierFiling:
-    office = cells.country_in(part.get(f"{prefix}_office", ""))
+def _parse_earlier_filing(part: Fields, prefix: str, parse_date: DateParser) -> EarlierFiling:
+    office = cells.parse_country(part.get(f"{prefix}_office", ""))
     number = part.get(f"{prefix}_number", "")
     filed_on = parse_date(f"{prefix}_date", part.get(f"{prefix}_date", ""))
     return EarlierFiling(office[:40], number[:100], filed_on)
 
 
-def _parse_pledges(part: Fields, parse_date: DateOf) -> list[Pledge]:
+def _parse_pledges(part: Fields, parse_date: DateParser) -> list[Pledge]:
     """Return one pledge for each creditor that the part names."""
-    if not part["pledgee"].strip(AND):
+    if not part["pledgee"].strip(VALUE_SEPARATOR):
         raise InvalidField("pledgee", "", "the pledge names no creditor", "write the creditor")
 
     entered_on = parse_date("pledge_date", part["pledge_date"])
-    classes = cells.classes_in(part.get("licence_classes", ""))
-    return [Pledge(cells.text_in("pledgee", name), entered_on, classes) for name in part["pledgee"].split(AND) if name]
+    classes = cells.parse_nice_classes(part.get("licence_classes", ""))
+    return [
+        Pledge(cells.parse_text("pledgee", name), entered_on, classes)
+        for name in part["pledgee"].split(VALUE_SEPARATOR)
+        if name
+    ]

@@ -11,8 +11,8 @@ from contextlib import suppress
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
-from ipchain.register_files.cells import is_blank, unescaped
-from ipchain.register_files.records import AND
+from ipchain.register_files.cells import is_blank, unescape_entities
+from ipchain.register_files.records import VALUE_SEPARATOR
 
 _ENCLOSED: Final = r'\([^()\n]{0,200}\)|\[[^][\n]{0,200}\]|"[^"\n]{0,200}"|«[^«»\n]{0,200}»'
 _COUNTRY: Final = re.compile(r"(?:\[([A-Z]{2})\]|\(([A-Z]{2})\))$")
@@ -76,7 +76,7 @@ _STREET: Final = re.compile(r"\n| /(?=[A-Z]?\d|G?PO B)")
 _TOWN_IN_BRACKETS: Final = re.compile(r" ?\([^()]{1,60}, [A-Z]{2}\)$")
 _ADDRESS_IN_BRACKETS: Final = re.compile(r" ?\((?:(?:[^()]|\([^()]{0,99}\)){1,400},\s*)?[A-Z]{2}\)$")
 _ADDRESS: Final = re.compile(r"[,\n].{0,200}(?:\b(?!(?:19|20)\d\d\b)\d{4,6}\b|, [A-Z]{2}$)|, [A-Z]{2}\)$", re.DOTALL)
-SHARE: Final = re.compile(r" (?:- )?\(?(?:\d{1,3}(?:[.,]\d+)? ?)?%\)?$")
+SHARE_SUFFIX: Final = re.compile(r" (?:- )?\(?(?:\d{1,3}(?:[.,]\d+)? ?)?%\)?$")
 _QUOTED: Final = r"""(?:"(?:[^"\\]|\\.)*"|u?'(?:[^'\\]|\\.)*')"""
 _QUOTED_LIST: Final = re.compile(rf"\[\s*(?:{_QUOTED}[,\s]*)*\]")
 NO_SEPARATOR: Final = "none"
@@ -114,7 +114,7 @@ class PartyColumn:
 
     def read(self, text: str) -> tuple[list[str], str]:
         """Return the names in a cell, and the country of the first, as in `Aurora AG [CH]`."""
-        lines = self._split_lines(unescaped(text))
+        lines = self._split_lines(unescape_entities(text))
         entries = [entry for line in lines for entry in self._split_line(line)]
 
         names = []
@@ -151,10 +151,10 @@ class PartyColumn:
         if not self._separator:
             return self._split_at_default_separators(line)
         if self._separator == BARE_SEMICOLON:
-            return split_at(BARE_SEMICOLON, line)
+            return split_names(BARE_SEMICOLON, line)
 
         names = []
-        for part in dict.fromkeys(split_at(self._separator, line)):
+        for part in dict.fromkeys(split_names(self._separator, line)):
             pieces = self._split_at_default_separators(part)
             names += [part] if may_be_one_person(pieces) else pieces
         return names
@@ -163,9 +163,9 @@ class PartyColumn:
         if self._default_separators is None or not any(sign in line for sign in ";|\uff1b") or len(line) > 10_000:
             return [line]
 
-        marked_line = self._default_separators.sub(lambda match: AND if match[1] else match[0], line)
+        marked_line = self._default_separators.sub(lambda match: VALUE_SEPARATOR if match[1] else match[0], line)
         names: list[str] = []
-        for piece in filter(None, map(str.strip, marked_line.split(AND))):
+        for piece in filter(None, map(str.strip, marked_line.split(VALUE_SEPARATOR))):
             is_suffix = self._name_suffix.fullmatch(piece) or not any(map(str.isalnum, piece))
             if names and is_blank(piece):
                 continue
@@ -187,7 +187,7 @@ def _build_separator_pattern(separator: str) -> str:
     return _SEPARATOR_PATTERNS.get(separator) or (f" {separator} " if is_word else re.escape(separator))
 
 
-def split_at(separator: str, text: str) -> list[str]:
+def split_names(separator: str, text: str) -> list[str]:
     """Split a text into names at `separator`. If each name is followed by its country, only that ends a name."""
     if len(text) > 10_000:
         return [text]
@@ -199,12 +199,12 @@ def split_at(separator: str, text: str) -> list[str]:
         pattern = r"(?<=[)\]]) ?,"
     marked_text = re.sub(
         rf"{_ENCLOSED}|\b\w/\w(?:/\w)?\b|({pattern})",
-        lambda match: f"{AND}{match[1]}{AND}" if match[1] else match[0],
+        lambda match: f"{VALUE_SEPARATOR}{match[1]}{VALUE_SEPARATOR}" if match[1] else match[0],
         text,
         flags=re.IGNORECASE,
     )
 
-    first, *rest = marked_text.split(AND)
+    first, *rest = marked_text.split(VALUE_SEPARATOR)
     names = [first]
     for delimiter, part in zip(rest[::2], rest[1::2], strict=False):
         is_given_name = is_one_word(names[-1].strip()) and _GIVEN_NAMES.fullmatch(part.strip())
@@ -215,19 +215,19 @@ def split_at(separator: str, text: str) -> list[str]:
     return [name.strip() for name in names if name.strip()]
 
 
-def names_in(text: str, separator: str = "", *, is_list: bool = True) -> str:
-    """Return the names in one element of an XML or JSON file, joined by `AND`."""
-    return AND.join(PartyColumn("", (), separator, is_list=is_list).read(text)[0])
+def parse_party_names(text: str, separator: str = "", *, is_list: bool = True) -> str:
+    """Return the names in one element of an XML or JSON file, joined by `VALUE_SEPARATOR`."""
+    return VALUE_SEPARATOR.join(PartyColumn("", (), separator, is_list=is_list).read(text)[0])
 
 
-def owners_in(text: str) -> list[str]:
+def split_owner_text(text: str) -> list[str]:
     """Split the special list formats of owners, and remove a bracketed date of assignment or document number.
 
     The JPO's search puts a half-width comma between owners, and a full-width one inside names.
     """
     if _QUOTED_LIST.fullmatch(text):  # a list as Python or JSON writes it
         with suppress(SyntaxError, ValueError):
-            return [names_in(_unquote(literal).strip(), NO_SEPARATOR) for literal in re.findall(_QUOTED, text)]
+            return [parse_party_names(_unquote(literal).strip(), NO_SEPARATOR) for literal in re.findall(_QUOTED, text)]
 
     text = re.sub(r" \(\d{4}-\d\d-\d\d\)$|^\([A-Z]{2,3}[\d/-]{6,20}[A-Z]?\d?\)\s*", "", text)
     may_be_list = re.search("会社|公司|法人|大学|[\uff0c\u3000\u3001\u30fb]", text)
@@ -245,7 +245,7 @@ def has_address(text: str) -> bool:
     return _ADDRESS.search(text[:400]) is not None
 
 
-def without_address(text: str) -> str:
+def strip_address(text: str) -> str:
     """Return the name without the address after it.
 
     The name ends before brackets with a country, after its legal form, before a number, or before a town and country.
@@ -254,7 +254,7 @@ def without_address(text: str) -> str:
         return name
 
     before_street = _STREET.split(text, 1)[0]
-    parts = split_at(", ", _TOWN_IN_BRACKETS.sub("", before_street)) or [text]
+    parts = split_names(", ", _TOWN_IN_BRACKETS.sub("", before_street)) or [text]
     if len(parts) > 1 and re.fullmatch("[A-Z]{2}", parts[0]):
         del parts[0]
 
@@ -277,16 +277,16 @@ def _strip_bracketed_address(text: str) -> str | None:
     if not name or has_address(name) or re.search(r", [A-Z]{2}\)|,.*\d|\)\s*/|\n", name):
         return None
     has_only_country = "," not in text[len(name) :]
-    if has_only_country and len(split_at(",", name)) > 1:
+    if has_only_country and len(split_names(",", name)) > 1:
         return None
     return name
 
 
-def checked_name(text: str) -> str | None:
+def strip_address_checked(text: str) -> str | None:
     """Return the name without its address, or None if the rest is no name or the address may hide another party."""
     if re.search(r",[A-Z]{2}(?:,|$)", text):
         text = re.sub(",(?! )", ", ", text)
-    name = without_address(text)
+    name = strip_address(text)
     if not name or name == _strip_bracketed_address(text):
         return name
 
@@ -315,7 +315,7 @@ def _may_hide_party(address: str, text: str) -> bool:
     return has_two_postcodes or continues_after_country
 
 
-class Listing(NamedTuple):
+class SeparatorEvidence(NamedTuple):
     """The names that `separator` may divide into several parties. Each `sure` one has at least two complete names."""
 
     separator: str
@@ -333,28 +333,28 @@ def has_legal_form(name: str) -> bool:
     return any(map(_LEGAL_FORM.fullmatch, name.split()))
 
 
-def is_whole(part: str, names: Collection[str] = ()) -> bool:
+def is_complete_name(part: str, names: Collection[str] = ()) -> bool:
     """Return whether a text is a complete name: it has a legal form or a country, or is one of the known `names`."""
     return (part in names and not is_one_word(part)) or _COMPLETE_NAME.search(part) is not None
 
 
-def listings_in(names: Collection[str]) -> list[Listing]:
+def rank_separators(names: Collection[str]) -> list[SeparatorEvidence]:
     """Collect the evidence for each possible separator in these names, the most likely separator first."""
     listings = [_collect_evidence(separator, names) for separator in (*_SEPARATORS, *_RARE_SEPARATORS)]
 
-    def rank(listing: Listing) -> tuple[int, bool, int]:
+    def rank(listing: SeparatorEvidence) -> tuple[int, bool, int]:
         is_weak = not listing.sure or listing.separator == ","  # a comma is the most likely to be part of a name
         return -len(listing.sure), is_weak, -len(listing.possible)
 
     return sorted(listings, key=rank)
 
 
-def _collect_evidence(separator: str, names: Collection[str]) -> Listing:
-    listing = Listing(separator, [], [])
+def _collect_evidence(separator: str, names: Collection[str]) -> SeparatorEvidence:
+    listing = SeparatorEvidence(separator, [], [])
     pattern = re.compile(_build_separator_pattern(separator), re.IGNORECASE)
     for name in filter(pattern.search, names):
-        parts = split_at(separator, name)
-        complete_count = sum(is_whole(part, names) for part in parts)
+        parts = split_names(separator, name)
+        complete_count = sum(is_complete_name(part, names) for part in parts)
         is_bilingual = separator == "/" and len({part[:5] for part in parts}) == 1
         is_phrase = separator in {"and", "&"} and re.search(r"(?i)\bco(?:mpany|\.)? (?:and|&) ", name)
         if complete_count > 1 and not (is_bilingual or is_phrase):
@@ -372,7 +372,7 @@ def may_be_one_person(names: Sequence[str]) -> bool:
     return bool(given_names) and given_names.count(" ") < 2 and not _COMPLETE_NAME.search(given_names)
 
 
-def letters_of(name: str) -> str:
+def normalise_party_name(name: str) -> str:
     """Return the same text for names that differ only in case, spaces, full stops and commas."""
     return re.sub(r"[\s.,]", "", normalize("NFKC", name).casefold())
 

@@ -9,19 +9,27 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
-from ipchain.register_files.columns import LISTS, normalise_words
-from ipchain.register_files.parties import names_in, takes_first_name
-from ipchain.register_files.records import AND, MOST_VALUES, Fields, InvalidField, Row, Sheet, UnreadableRegister
-from ipchain.register_files.safe_xml import DEEPEST, too_deep
-from ipchain.register_files.xml_paths import word_of
+from ipchain.register_files.columns import LIST_FIELDS, normalise_words
+from ipchain.register_files.parties import parse_party_names, takes_first_name
+from ipchain.register_files.records import (
+    MAX_SAMPLE_VALUES,
+    VALUE_SEPARATOR,
+    Fields,
+    InvalidField,
+    Row,
+    Sheet,
+    UnreadableRegister,
+)
+from ipchain.register_files.safe_xml import MAX_NESTING_DEPTH, build_too_deep_error
+from ipchain.register_files.xml_paths import normalise_xml_name
 from ipchain.suggestions import format_short_list
 
 Steps = tuple[str, ...]
 Chain = tuple[tuple[Any, int, list[Any]], ...]
 """The elements from a record down to a value, each with its position (from 1) and the list that it is in."""
 
-MOST_PLACES: Final = 20_000
-SPELLING: Final = re.compile("lang|format|(?<!de)script|source")
+MAX_PATH_NODES: Final = 20_000
+SPELLING_KEY: Final = re.compile("lang|format|(?<!de)script|source")
 """Matches a key that distinguishes the spellings of one name, such as its language."""
 _MAX_REPEATS: Final = 200
 _LAST: Final = "last"
@@ -38,12 +46,12 @@ _DETAIL_FIELDS: Final = {
 """The fields that a record can have many times, each with the fields that describe one occurrence."""
 
 
-def alternatives(column: str) -> list[str]:
+def split_alternatives(column: str) -> list[str]:
     """Split `name | identifier?` into paths, of which the first with a value counts. With `?`, all may be absent."""
     return column.removesuffix("?").split(" | ")
 
 
-def conditions_in(path: str) -> list[str]:
+def list_path_conditions(path: str) -> list[str]:
     """List the conditions in a path's brackets, such as `@role=holder` or `2`."""
     return re.findall(r"\[(?!\*\])([^][]+)\]", path)
 
@@ -62,10 +70,10 @@ def _normalise_step(name: str) -> str:
     if name == "*":
         return name
     prefix = "@" if name.startswith("@") else ""
-    return prefix + word_of(name)
+    return prefix + normalise_xml_name(name)
 
 
-def fits(path: str, steps: Steps) -> bool:
+def path_matches(path: str, steps: Steps) -> bool:
     """Return whether a path matches the element at these steps. Its conditions are not checked here."""
     patterns = [name for name, _, _ in _parse_path(path)]
     if path.count("../") != steps.count(".."):
@@ -79,7 +87,7 @@ def fits(path: str, steps: Steps) -> bool:
     return all(pattern in {"*", name} for pattern, name in zip(patterns, names, strict=True))
 
 
-def children(element: dict[str, Any] | list[Any]) -> Iterator[tuple[str, list[Any], bool]]:
+def iter_children(element: dict[str, Any] | list[Any]) -> Iterator[tuple[str, list[Any], bool]]:
     """Yield the name of each child, its values, and whether they are a list.
 
     Objects that are keyed by a number form a list named `*`. A list inside a list is a row, whose cells count from 1.
@@ -101,10 +109,12 @@ def children(element: dict[str, Any] | list[Any]) -> Iterator[tuple[str, list[An
 
 
 def _format_scalar(value: object) -> str:
-    """Return a JSON value as stripped text, with surrogates and the `AND` separator replaced."""
+    """Return a JSON value as stripped text, with surrogates and the `VALUE_SEPARATOR` separator replaced."""
     if not isinstance(value, str):
         return "" if value is None else str(value).lower()
-    return value.strip() if value.isprintable() else re.sub(rf"[\ud800-\udfff{AND}]", "\ufffd", value.strip())
+    return (
+        value.strip() if value.isprintable() else re.sub(rf"[\ud800-\udfff{VALUE_SEPARATOR}]", "\ufffd", value.strip())
+    )
 
 
 class Condition(NamedTuple):
@@ -137,13 +147,13 @@ def _resolve_conditions(path: str, steps: Steps) -> tuple[Condition, ...]:
     return tuple(Condition(depth, key, value) for depth, (_, key, value) in pairs if key)
 
 
-class Place:
+class PathNode:
     """A node in the tree of all paths that occur in the records, with statistics on the values found there."""
 
     def __init__(self, steps: Steps) -> None:
         self.steps = steps
         self.path = "/".join(steps)
-        self.children: dict[str, Place] = {}
+        self.children: dict[str, PathNode] = {}
         self.values: dict[str, None] = {}
         """The first distinct values, as an ordered set."""
         self.is_list = False
@@ -159,12 +169,12 @@ class Place:
         self.wanted: list[tuple[str, int, str, tuple[Condition, ...]]] = []
         """The mapped paths that match here, as (field, rank among its alternatives, path, conditions)."""
 
-    def below(self) -> list["Place"]:
+    def below(self) -> list["PathNode"]:
         """List this node and all its descendants, depth first."""
         return [self, *(node for child in self.children.values() for node in child.below())]
 
 
-class Hit(NamedTuple):
+class PathMatch(NamedTuple):
     """A value that a path matched. `rank` is the index of that path among its alternatives."""
 
     rank: int
@@ -183,16 +193,16 @@ class PathReader:
     def __init__(
         self, columns: Sequence[tuple[str, str]] = (), parts: Collection[Steps] = (), separator: str = ""
     ) -> None:
-        self.root = Place(())
+        self.root = PathNode(())
         self.paths = [
-            (field, rank, path) for field, column in columns for rank, path in enumerate(alternatives(column))
+            (field, rank, path) for field, column in columns for rank, path in enumerate(split_alternatives(column))
         ]
         self._parts = parts
         self._owner_separator = separator
         self._matched_paths: set[str] = set()
         self._node_count = 0
         self._file = ""
-        self._hits_by_field: dict[str, list[Hit]] = {}
+        self._hits_by_field: dict[str, list[PathMatch]] = {}
 
     def read(self, file: str, number: int, record: object) -> Row:
         """Read one record into a row. Raises UnreadableRegister if it is too deep or has too many distinct paths."""
@@ -238,33 +248,33 @@ class PathReader:
                 sheet.columns.setdefault(node.path, field)
                 sheet.met.setdefault(path, []).extend([node.path] if node.values else [])
 
-    def _add_parts(self, row: Row, field: str, hits: Sequence[Hit], details: dict[str, list[Hit]]) -> None:
+    def _add_parts(self, row: Row, field: str, hits: Sequence[PathMatch], details: dict[str, list[PathMatch]]) -> None:
         """Add a part to `row.more` for each owner, licensee or class."""
         row.more += tuple(self._build_part(field, hit, details, is_alone=len(hits) == 1) for hit in hits)
         if field == "owner" and _lacks_a_name(hits):
             remedy = "write it, or name both places: 'columns: {owner: NAME | OTHER}'"
             row.fault = InvalidField(field, hits[0].text, "another party of this list has no name there", remedy)
 
-    def _build_part(self, field: str, hit: Hit, details: dict[str, list[Hit]], *, is_alone: bool) -> Fields:
+    def _build_part(self, field: str, hit: PathMatch, details: dict[str, list[PathMatch]], *, is_alone: bool) -> Fields:
         """Combine one owner, licensee or class with the details from the same list item."""
         separator = self._owner_separator if field == "owner" else ""
-        part = {field: hit.text if field == "classes" else names_in(hit.text, separator, is_list=is_alone)}
+        part = {field: hit.text if field == "classes" else parse_party_names(hit.text, separator, is_list=is_alone)}
         for name, detail_hits in details.items():
             if texts := [detail.text for detail in detail_hits if _are_in_same_item(hit, detail)]:
-                part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))
+                part[name] = texts[0] if name == "country" else VALUE_SEPARATOR.join(dict.fromkeys(texts))
 
         last_steps = (path.rpartition("/")[2] for mapped_field, _, path in self.paths if mapped_field == field)
         if "first_name" in part and not takes_first_name(hit.steps[-1], last_steps):
             del part["first_name"]
         return part
 
-    def _walk(self, node: Place, element: object, chain: Chain) -> None:
+    def _walk(self, node: PathNode, element: object, chain: Chain) -> None:
         """Visit an element and its descendants: update the statistics of their nodes, and collect the hits."""
-        if len(chain) > DEEPEST:
-            raise too_deep(self._file)
+        if len(chain) > MAX_NESTING_DEPTH:
+            raise build_too_deep_error(self._file)
 
         if isinstance(element, list | dict):
-            for name, values, is_list in children(element):
+            for name, values, is_list in iter_children(element):
                 if name in _TEXT_KEYS and values and isinstance(values[0], str):
                     self._walk(node, values[0], chain)
                     continue
@@ -284,38 +294,38 @@ class PathReader:
         elif text != node.first_text:
             node.repeats = True
         node.count += 1
-        if len(node.values) < MOST_VALUES:
+        if len(node.values) < MAX_SAMPLE_VALUES:
             node.values[text[:200]] = None
 
         for field, rank, path, conditions in node.wanted:
             if not conditions or all(condition.holds(chain) for condition in conditions):
                 self._matched_paths.add(path)
-                self._hits_by_field.setdefault(field, []).append(Hit(rank, text, node.steps, chain, conditions))
+                self._hits_by_field.setdefault(field, []).append(PathMatch(rank, text, node.steps, chain, conditions))
 
-    def _add_node(self, parent: Place, name: str) -> Place:
+    def _add_node(self, parent: PathNode, name: str) -> PathNode:
         self._node_count += 1
-        if self._node_count > MOST_PLACES:
+        if self._node_count > MAX_PATH_NODES:
             raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
 
         step = name
         if name != "..":
             step = re.sub(r"[/|\[\]]", " ", _format_scalar(name[:200])).strip(".$") or "_"
-        node = parent.children[name] = Place((*parent.steps, step))
+        node = parent.children[name] = PathNode((*parent.steps, step))
 
         # A path to an element also matches all its child elements, so it is right only if there is just one.
         if not name.startswith("@"):
             node.wanted = [mapping for mapping in parent.wanted if not mapping[2].startswith(".")]
         for field, rank, path in self.paths:
-            if fits(path, node.steps) and ("/" in path or parent.steps not in self._parts):
+            if path_matches(path, node.steps) and ("/" in path or parent.steps not in self._parts):
                 node.wanted.append((field, rank, path, _resolve_conditions(path, node.steps)))
         return node
 
 
-def _set_field(row: Row, field: str, hits: Sequence[Hit]) -> None:
+def _set_field(row: Row, field: str, hits: Sequence[PathMatch]) -> None:
     """Set a field of the row. Different values for a field that can have only one refuse the record."""
     texts = list(dict.fromkeys(hit.text for hit in hits))
-    if field in LISTS or field == "publication":
-        row.fields[field] = AND.join(texts)
+    if field in LIST_FIELDS or field == "publication":
+        row.fields[field] = VALUE_SEPARATOR.join(texts)
         return
 
     row.fields[field] = texts[0]
@@ -329,7 +339,7 @@ def _is_selector(name: str) -> bool:
     return _SELECTOR.search(_normalise_step(name)) is not None
 
 
-def _suggest_paths(hits: Sequence[Hit]) -> str:
+def _suggest_paths(hits: Sequence[PathMatch]) -> str:
     """Return the part of a remedy that lists paths which would each select one of these values. It may be empty."""
     for format_condition in (_format_key_condition, _format_position_condition):
         paths = set()
@@ -355,7 +365,7 @@ def _format_position_condition(_element: object, position: int, siblings: list[A
     return f"[{_LAST}]" if position == len(siblings) else f"[{position}]"
 
 
-def _are_in_same_item(first: Hit, second: Hit, max_depth: int = DEEPEST) -> bool:
+def _are_in_same_item(first: PathMatch, second: PathMatch, max_depth: int = MAX_NESTING_DEPTH) -> bool:
     """Return False if two values lie in different items of the same list, within the first `max_depth` steps."""
     for depth, (first_step, second_step) in enumerate(zip(first.steps[:max_depth], second.steps, strict=False)):
         if first_step != second_step:
@@ -365,7 +375,7 @@ def _are_in_same_item(first: Hit, second: Hit, max_depth: int = DEEPEST) -> bool
     return True
 
 
-def _supersedes(preferred: Hit, fallback: Hit) -> bool:
+def _supersedes(preferred: PathMatch, fallback: PathMatch) -> bool:
     """Return whether a hit of an earlier alternative replaces a hit of a later one.
 
     Alternatives apply to each item of a list separately, unless they choose among the items: `name[@lang=en] | name`.
@@ -373,17 +383,19 @@ def _supersedes(preferred: Hit, fallback: Hit) -> bool:
     if preferred.rank >= fallback.rank:
         return False
 
-    max_depth = DEEPEST
+    max_depth = MAX_NESTING_DEPTH
     if preferred.steps == fallback.steps:
         differing_conditions = set(preferred.conditions) ^ set(fallback.conditions)
-        max_depth = min((condition.depth for condition in differing_conditions), default=DEEPEST)
+        max_depth = min((condition.depth for condition in differing_conditions), default=MAX_NESTING_DEPTH)
     return _are_in_same_item(preferred, fallback, max_depth)
 
 
-def _lacks_a_name(hits: Sequence[Hit]) -> bool:
+def _lacks_a_name(hits: Sequence[PathMatch]) -> bool:
     """Return whether a list has more parties than names. A party counts if it has the role that the path asks for."""
     for hit in hits:
-        roles = [condition for condition in hit.conditions if condition.value and not SPELLING.search(condition.key)]
+        roles = [
+            condition for condition in hit.conditions if condition.value and not SPELLING_KEY.search(condition.key)
+        ]
         for depth, (element, _, siblings) in enumerate(hit.chain):
             conditions_here = [condition for condition in hit.conditions if condition.depth == depth]
             if len(siblings) <= len(hits) or not isinstance(element, dict) or conditions_here != roles:

@@ -10,34 +10,34 @@ from datetime import date
 from typing import Final
 
 from ipchain.problems import truncate
-from ipchain.register_files.cells import is_blank, yes_or_no
+from ipchain.register_files.cells import is_blank, parse_yes_or_no
 from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.guessing import (
-    OF_ANOTHER,
+    UNRELATED_SUBJECT,
+    guess_path_meaning,
     is_ignored,
-    may_hold,
-    meaning_at,
-    words_of,
+    may_hold_field,
+    normalise_column_name,
 )
-from ipchain.register_files.publications import holds_codes
+from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import (
     Hints,
     ImportIssue,
     Sheet,
 )
-from ipchain.register_files.statuses import is_dead, kind_of, state_of
+from ipchain.register_files.statuses import is_dead_status, parse_right_kind, parse_status
 from ipchain.register_files.tables import quote_for_scenario
-from ipchain.register_files.xml_codes import KINDS
+from ipchain.register_files.xml_codes import KIND_SYNONYMS
 from ipchain.rights.legal_profile import Kind
 from ipchain.suggestions import format_short_list
 
-OWNER: Final = (
+OWNER_PATTERN: Final = (
     "owner|holder|proprietor|titul|inhaber|patentee|assignee|applicant|anmelder|deposant|权.{0,2}人|申请人|所有人|владел"
     "|requerente|depositante|출원인|권리자|出願人|権利者"
 )
-NAMES: Final = {
+FIELD_NAME_PATTERNS: Final = {
     "number": r"\b(?:n[or]|num\w*|id|serial)$|application number|nummer|号",
-    "owner": OWNER,
+    "owner": OWNER_PATTERN,
     "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|статус|状态"
     r"|^codigo$|despacho codigo|codigo despacho",
     "kind": r"(?:^|(?:right|ip|patent|application|document) )(?:kind|typ|tipo|categor|natur|art$)|类型|種別",
@@ -48,15 +48,15 @@ NAMES: Final = {
     "|(?:extended|adjusted) (?:expir|term|until|to)",
     "licensee": r"licensees?(?: name)?$",
 }
-NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
+DATE_FIELD_LABELS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
 _NOT_A_NAME_COLUMN: Final = re.compile(
     r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|"
     r"kind|categor|role|residence|source|office|citizen|format|"
     r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
 )
-DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
+DATE_PATTERN: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
 _NUMBER: Final = re.compile(r"[A-Z]{2,3}\W?\d{5,14}\W?(?:[A-Z]\d?)?")
-DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
+DOCUMENT_TYPES: Final = frozenset({"granted patent", "patent application"})
 _ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)$")
 
 
@@ -92,26 +92,38 @@ class SourceFields:
         """List the candidate columns of a field, or else the first column that is read as that field."""
         return self.choices.get(field) or [column for column in self.used if self.used[column] == field][:1]
 
-    def unused_dates(self) -> list[str]:
+    def list_unused_date_columns(self) -> list[str]:
         """List the unused columns that hold dates of the right itself."""
-        date_columns = (column for column, values in self.unused.items() if all(map(DATE.match, values[:5])))
-        return [column for column in date_columns if not OF_ANOTHER.search(words_of(column))]
+        date_columns = (column for column, values in self.unused.items() if all(map(DATE_PATTERN.match, values[:5])))
+        return [column for column in date_columns if not UNRELATED_SUBJECT.search(normalise_column_name(column))]
 
     def likely(self, field: str) -> list[str]:
         """List the unused columns with a usual name of the field, or else those whose name or values resemble it."""
-        columns = [column for column in self.unused if not OF_ANOTHER.search(words_of(column)) or field == "licensee"]
+        columns = [
+            column
+            for column in self.unused
+            if not UNRELATED_SUBJECT.search(normalise_column_name(column)) or field == "licensee"
+        ]
         if field == "status" and not any(self._looks_like(field, column) for column in columns):
-            columns += [column for column in self.unused if re.search("(?:event|histor).*status$", words_of(column))]
-        columns = [column for column in columns if may_hold(field, column, self.unused[column])]
+            columns += [
+                column
+                for column in self.unused
+                if re.search("(?:event|histor).*status$", normalise_column_name(column))
+            ]
+        columns = [column for column in columns if may_hold_field(field, column, self.unused[column])]
 
-        by_name = [column for column in columns if field_at(column) == field and not _ANY_ID.search(words_of(column))]
+        by_name = [
+            column
+            for column in columns
+            if guess_column_field(column) == field and not _ANY_ID.search(normalise_column_name(column))
+        ]
         return by_name or [column for column in columns if self._looks_like(field, column)]
 
     def _looks_like(self, field: str, column: str) -> bool:
         values = self.unused[column]
-        words = words_of(column)
-        name_matches = re.search(NAMES[field], words) is not None
-        are_dates = sum(bool(DATE.match(text)) for text in values) * 2 > len(values)
+        words = normalise_column_name(column)
+        name_matches = re.search(FIELD_NAME_PATTERNS[field], words) is not None
+        are_dates = sum(bool(DATE_PATTERN.match(text)) for text in values) * 2 > len(values)
 
         match field:
             case "status":
@@ -119,32 +131,38 @@ class SourceFields:
             case "kind":
                 return self._looks_like_kind(column, name_matches=name_matches)
             case "number":
-                if re.search(OWNER, words):
+                if re.search(OWNER_PATTERN, words):
                     return False
                 has_digits = any(re.search(r"\d", text) for text in values)
                 return (name_matches and has_digits) or all(map(_NUMBER.fullmatch, values[:5]))
             case "owner":
-                return name_matches and has_names(column, values)
+                return name_matches and may_hold_party_names(column, values)
             case "extension":
                 # The day on which an extension was filed or granted says nothing about its length.
                 is_procedural_date = are_dates and re.search(r"(?<!if )\b(?:fil|applicat|grant)", words)
                 return name_matches and not self._has_only_marks() and not is_procedural_date
             case _:
-                return name_matches and (field not in NOUNS or are_dates)
+                return name_matches and (field not in DATE_FIELD_LABELS or are_dates)
 
     def _looks_like_status(self, column: str, *, name_matches: bool) -> bool:
         values = self.unused[column]
-        if "publication" in self.fields and holds_codes(column, values):
+        if "publication" in self.fields and holds_kind_codes(column, values):
             return False
-        if name_matches or DOCUMENTS.issubset(map(normalise_words, values)):
+        if name_matches or DOCUMENT_TYPES.issubset(map(normalise_words, values)):
             return True
 
-        stands_for_date = field_at(column) in NOUNS and "expires" not in self.fields  # `Expired: yes`
-        has_flag_name = stands_for_date or re.search(f"{NAMES['ended']}|granted|active|valid", words_of(column))
-        if has_flag_name and yes_or_no(values[0]) is not None:
+        stands_for_date = (
+            guess_column_field(column) in DATE_FIELD_LABELS and "expires" not in self.fields
+        )  # `Expired: yes`
+        has_flag_name = stands_for_date or re.search(
+            f"{FIELD_NAME_PATTERNS['ended']}|granted|active|valid", normalise_column_name(column)
+        )
+        if has_flag_name and parse_yes_or_no(values[0]) is not None:
             return True
 
-        statuses = [text for text in values if any(map(str.isalpha, text)) and (self.state(text) or is_dead(text))]
+        statuses = [
+            text for text in values if any(map(str.isalpha, text)) and (self.state(text) or is_dead_status(text))
+        ]
         return len(statuses) * 3 >= len(values)
 
     def _looks_like_kind(self, column: str, *, name_matches: bool) -> bool:
@@ -153,7 +171,7 @@ class SourceFields:
         if self._has_only_marks():  # there, `Design` is a figurative mark
             return len(kinds) * 2 >= len(values) and set(kinds) not in ({Kind.DESIGN}, {Kind.TRADE_MARK})
 
-        has_kind_codes = "publication" in self.fields or holds_codes(column, values)
+        has_kind_codes = "publication" in self.fields or holds_kind_codes(column, values)
         return len(kinds) * 3 >= len(values) or (name_matches and len(values) > 1 and not has_kind_codes)
 
     def _has_only_marks(self) -> bool:
@@ -164,13 +182,15 @@ class SourceFields:
         mapped_states = (
             state for status, state in self.hints.statuses if normalise_words(status) == normalise_words(word)
         )
-        return next(mapped_states, "") or state_of(word, self.office)
+        return next(mapped_states, "") or parse_status(word, self.office)
 
     def kind(self, word: str) -> Kind | None:
         """Return the kind of right that a word means, by the user's `kinds` or by usage. None if it is unknown."""
-        return kind_of(dict(self.hints.kinds).get(word) or KINDS.get(normalise_words(word), word))
+        return parse_right_kind(dict(self.hints.kinds).get(word) or KIND_SYNONYMS.get(normalise_words(word), word))
 
-    def ask_for(self, message: str, field: str, candidates: Sequence[str], remedy_suffix: str = "") -> ImportIssue:
+    def ask_for_column(
+        self, message: str, field: str, candidates: Sequence[str], remedy_suffix: str = ""
+    ) -> ImportIssue:
         """Build the issue that asks for a field's column, and keep the candidates. A single one becomes the guess."""
         self.choices[field] = candidates
         path = self.exact(candidates[0]) if len(candidates) == 1 else ""
@@ -207,24 +227,24 @@ class SourceFields:
         return f"./{column}" if occurs_deeper else column
 
 
-def field_at(column: str) -> str:
+def guess_column_field(column: str) -> str:
     """Return the field for which this is a usual column name, or an empty string."""
-    meaning = meaning_at(tuple(column.split("/")))
+    meaning = guess_path_meaning(tuple(column.split("/")))
     return meaning.field if meaning else ""
 
 
-def has_names(column: str, values: Iterable[str]) -> bool:
+def may_hold_party_names(column: str, values: Iterable[str]) -> bool:
     """Return whether a column may hold the names of parties."""
-    if _NOT_A_NAME_COLUMN.search(words_of(column)):
+    if _NOT_A_NAME_COLUMN.search(normalise_column_name(column)):
         return False
-    return any(re.search(r"[^\W\d]", text) and yes_or_no(text) is None for text in values)
+    return any(re.search(r"[^\W\d]", text) and parse_yes_or_no(text) is None for text in values)
 
 
-def or_ignore(columns: Sequence[str]) -> str:
+def format_ignore_alternative(columns: Sequence[str]) -> str:
     """Format the end of a remedy, for columns that may hold something other than the suspected field."""
-    return f", or {say_ignore(columns)} if it is not"
+    return f", or {format_ignore_remedy(columns)} if it is not"
 
 
-def say_ignore(columns: Sequence[str]) -> str:
+def format_ignore_remedy(columns: Sequence[str]) -> str:
     """Format the remedy that tells the user to ignore these columns."""
     return f"say 'ignore: [{', '.join(map(quote_for_scenario, columns[:30]))}]'"

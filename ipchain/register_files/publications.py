@@ -8,9 +8,9 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.register_files.cells import country_in, yes_or_no
-from ipchain.register_files.guessing import OF_ANOTHER, words_of
-from ipchain.register_files.records import AND, Fields, Sheet
+from ipchain.register_files.cells import parse_country, parse_yes_or_no
+from ipchain.register_files.guessing import UNRELATED_SUBJECT, normalise_column_name
+from ipchain.register_files.records import VALUE_SEPARATOR, Fields, Sheet
 
 _CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{3,20})?\(?([ABCEPSTUY]\d?|D\d)\)?")
 _LINK: Final = re.compile(r"^(?:https?://[\w.]+/)?patent/([A-Z]{2}[A-Z\d]{4,20})(?:/[a-z]{2})?/?$")
@@ -36,26 +36,26 @@ _UTILITY_MODEL_CODES: Final = frozenset(
 """Innovation patents, petty patents and short-term patents count as utility models too."""
 _GRANT_CODES: Final = frozenset({"US A", "US P", "US P2", "US P3", "RU U1", "TW U"})
 _OFFICES_WHERE_A_MAY_BE_GRANT: Final = frozenset({"AM", "BE", "IN", "SU"})
-B_IS_NO_GRANT: Final = frozenset({"AU"})
+OFFICES_WHERE_B_IS_NO_GRANT: Final = frozenset({"AU"})
 """At these offices, `B` is an accepted application, which can still be opposed."""
 GRANT: Final = "registered"
 APPLICATION: Final = "published"
 """The states that a kind code can show."""
 
 
-def holds_codes(column: str, values: Sequence[str]) -> bool:
+def holds_kind_codes(column: str, values: Sequence[str]) -> bool:
     """Return whether a column holds publication numbers or kind codes."""
-    words = words_of(column)
-    if not _COLUMN_NAME.search(words) or OF_ANOTHER.search(words):
+    words = normalise_column_name(column)
+    if not _COLUMN_NAME.search(words) or UNRELATED_SUBJECT.search(words):
         return False
-    is_yes_no_column = "kind" not in words and all(yes_or_no(text) is not None for text in values)  # `Y` or `T`
+    is_yes_no_column = "kind" not in words and all(parse_yes_or_no(text) is not None for text in values)  # `Y` or `T`
     if is_yes_no_column:
         return False
     code_count = sum(_CODE.fullmatch(text) is not None for text in values)
     return code_count * 2 > len(values)
 
 
-def take_numbers_from_links(sheet: Sheet) -> None:
+def replace_links_with_numbers(sheet: Sheet) -> None:
     """Replace Google Patents links, such as `patent/US12990001B2/en`, with the document numbers in them."""
     for column, field in sheet.columns.items():
         samples = sheet.values.get(column, ())
@@ -72,13 +72,13 @@ def _replace_links(fields: Fields) -> None:
             fields.setdefault("publication", link[1])
 
 
-def code_of(fields: Fields) -> str:
+def find_kind_code(fields: Fields) -> str:
     """Find the kind code of a record's latest publication stage. Return an empty string if it has none."""
     if _US_DESIGN.fullmatch(fields.get("publication", "")):
         return "S"
 
     if "publication" in fields:
-        texts = re.split(rf"{AND}|[,;] |\s*\n", fields["publication"])
+        texts = re.split(rf"{VALUE_SEPARATOR}|[,;] |\s*\n", fields["publication"])
     else:
         texts = [fields.get("number", "")]
         if not _ENDS_IN_CODE.search(texts[0]):  # a letter after an application number may be a check letter
@@ -90,15 +90,15 @@ def code_of(fields: Fields) -> str:
     return max(patent_codes or codes, default="")
 
 
-def office_of(fields: Fields) -> str:
+def find_publishing_office(fields: Fields) -> str:
     """Find the office in the prefix of a record's document number, or else in its `office` field. It may be empty."""
-    for number in (fields.get("publication", "").partition(AND)[0], fields.get("number", "")):
+    for number in (fields.get("publication", "").partition(VALUE_SEPARATOR)[0], fields.get("number", "")):
         if prefix := re.match(r"(?!PP|RE|PI|MU|ZL)([A-Z]{2})\W?\w?\w?\d", number):
             return prefix[1]
-    return country_in(fields.get("office", ""))
+    return parse_country(fields.get("office", ""))
 
 
-def state_shown(code: str, office: str) -> str:
+def infer_state_from_code(code: str, office: str) -> str:
     """Return `GRANT` or `APPLICATION` for an office's kind code, or an empty string if the code does not tell.
 
     `A` and `U`, for example, are applications at some offices and grants at others.
@@ -124,7 +124,7 @@ def may_be_undated_grant(code: str, office: str) -> bool:
     return code.startswith(("D1", "T", "U1")) and (office, code) != ("DE", "T5")  # T5 translates an application
 
 
-def kind_shown(fields: Fields, office: str) -> str:
+def infer_document_kind(fields: Fields, office: str) -> str:
     """Return `utility model` or `design` if a patent record's number or kind code shows that, else an empty string."""
     number = re.sub(r"\W", "", fields.get("number", ""))
     if re.match(r"D?\d", number):
@@ -133,7 +133,7 @@ def kind_shown(fields: Fields, office: str) -> str:
         if series.match(number):
             return kind
 
-    code = code_of(fields) or code_of({"number": fields.get("number", "")})
-    if f"{office_of(fields) or office} {code}" in _UTILITY_MODEL_CODES:
+    code = find_kind_code(fields) or find_kind_code({"number": fields.get("number", "")})
+    if f"{find_publishing_office(fields) or office} {code}" in _UTILITY_MODEL_CODES:
         return "utility model"
     return _KIND_BY_LETTER.get(code[:1], "")

@@ -21,27 +21,27 @@ from msgspec.structs import replace
 from ipchain.problems import truncate
 from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
-from ipchain.register_files.columns import DATES, MAY_BE_DATES, normalise_words
-from ipchain.register_files.contradictions import contradictions
-from ipchain.register_files.dates import DateReader, order_shown
+from ipchain.register_files.columns import DATE_FIELDS, POSSIBLE_DATE_FIELDS, normalise_words
+from ipchain.register_files.contradictions import describe_contradictions
+from ipchain.register_files.dates import DateReader, infer_date_order
 from ipchain.register_files.delimited import TableRow
-from ipchain.register_files.guessing import kind_shown, words_of
-from ipchain.register_files.headings import take_headings
-from ipchain.register_files.joining import Gathered, Joiner, registration_number
-from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
-from ipchain.register_files.open_points import OpenPoints, Survey
-from ipchain.register_files.owner_points import owners_of
+from ipchain.register_files.guessing import infer_sheet_kind, normalise_column_name
+from ipchain.register_files.headings import apply_headings
+from ipchain.register_files.joining import JoinedRecord, SheetJoiner, read_registration_number
+from ipchain.register_files.nested import is_json, read_nested_sheet, read_outline
+from ipchain.register_files.open_points import ImportSurvey, OpenPoints
+from ipchain.register_files.owner_points import join_row_owners
 from ipchain.register_files.owners import OwnerReader
-from ipchain.register_files.particulars import particulars_in
+from ipchain.register_files.particulars import parse_particulars
 from ipchain.register_files.records import (
-    AND,
-    MOST_CELLS,
-    MOST_PARTIES,
-    MOST_RECORDS,
-    MOST_ROWS,
-    MOST_TABLES,
+    MAX_PARTIES,
+    MAX_RECORDS,
+    MAX_TABLES,
+    MAX_TOTAL_CELLS,
+    MAX_TOTAL_ROWS,
     NO_STATE,
-    OLD_READING,
+    OLD_READING_NOTE,
+    VALUE_SEPARATOR,
     Fields,
     File,
     Hints,
@@ -58,35 +58,41 @@ from ipchain.register_files.records import (
 )
 from ipchain.register_files.safe_xml import is_xml
 from ipchain.register_files.statuses import (
-    GRANTED,
+    GRANTED_STATES,
     NOT_IN_FORCE,
-    PENDING,
-    has_no_equal,
-    is_dead,
-    is_ended,
-    is_live,
-    kind_of,
-    state_for,
-    state_of,
+    PENDING_STATES,
+    is_ambiguous_status,
+    is_dead_status,
+    is_ended_state,
+    is_live_status,
+    parse_right_kind,
+    parse_status,
+    translate_state,
 )
-from ipchain.register_files.tables import NoHeader, has_records, quote_for_scenario, sheet_of_rows, sheet_of_text
+from ipchain.register_files.tables import (
+    NoHeader,
+    has_records,
+    quote_for_scenario,
+    read_delimited_sheet,
+    read_workbook_sheet,
+)
 from ipchain.register_files.workbook import Workbook
-from ipchain.register_files.xml_codes import HABITS, KINDS
-from ipchain.register_files.xml_records import sheets_of_xml
+from ipchain.register_files.xml_codes import KIND_SYNONYMS, OFFICE_CONVENTIONS
+from ipchain.register_files.xml_records import read_xml_sheets
 from ipchain.rights.calendar import add_term
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, Term, TermStart
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.suggestions import format_short_list
 
-LONGEST_RECORD: Final = 4_000
+MAX_RECORD_CHARS: Final = 4_000
 """The limit on the words and party names of one right, so that it fits into a ledger entry."""
 
 _MAX_TRIAL_ROWS: Final = 20_000
 """A larger register is refused at once, without a trial import to find further issues."""
 
-_RIGHT_DATES: Final = DATES[:5]
-_LICENCE_DATES: Final = DATES[5:]
+_RIGHT_DATES: Final = DATE_FIELDS[:5]
+_LICENCE_DATES: Final = DATE_FIELDS[5:]
 _UNITS: Final = "day|month|year"
 _LENGTH: Final = re.compile(rf"(\d{{1,4}})(?:\.0)? ?(?:({_UNITS})s?)?", re.IGNORECASE)
 _MUST_AGREE: Final = tuple(
@@ -97,7 +103,7 @@ _MUST_AGREE: Final = tuple(
 """The fields in which two notices about one right must not differ."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
-_US_CLASSES: Final = re.compile(rf"\b(?:{'|'.join(sorted(HABITS['US'].other_classes))})\b")
+_US_CLASSES: Final = re.compile(rf"\b(?:{'|'.join(sorted(OFFICE_CONVENTIONS['US'].other_classes))})\b")
 """The USPTO's own classes of certification marks and collective membership marks."""
 _OFFICE_BY_COLUMN: Final = {
     "ip right type": "AU", "gained registration status date": "AU", "cfh status cd": "US", "serial no": "US",
@@ -106,7 +112,7 @@ _OFFICE_BY_COLUMN: Final = {
 """Columns that reveal which office's status words a file uses."""
 
 
-Days = Mapping[str, date | None]
+RecordDates = Mapping[str, date | None]
 """The dates of a record, by field."""
 
 
@@ -147,7 +153,7 @@ def read_register(
         notes: list[str] = []
         survey = _survey_files(files, hints, office, today, notes)
         if survey.points:
-            survey.add_lesser_points()
+            survey.add_minor_issues()
             if sum(len(sheet.rows) for sheet in survey.sheets) <= _MAX_TRIAL_ROWS:
                 _add_trial_issues(survey, files, law, today, office)
             raise OpenPoints(survey.sheets[0].name, survey.points)
@@ -157,15 +163,15 @@ def read_register(
             gc.enable()
 
 
-def open_points(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> Survey:
+def survey_register(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> ImportSurvey:
     """Find all issues that a mapping of these files should resolve. Raises UnreadableRegister."""
     survey = _survey_files(files, hints, office, today, [])
-    survey.add_lesser_points()
+    survey.add_minor_issues()
     _add_trial_issues(survey, files, law, today, office)
     return survey
 
 
-def _add_trial_issues(survey: Survey, files: Sequence[File], law: OfficeLaw, today: date, office: str) -> None:
+def _add_trial_issues(survey: ImportSurvey, files: Sequence[File], law: OfficeLaw, today: date, office: str) -> None:
     """Import the files as if the user had accepted the guesses, and add the issues that this would raise."""
     hints = survey.agreed()
     if hints is None:
@@ -181,26 +187,26 @@ def _add_trial_issues(survey: Survey, files: Sequence[File], law: OfficeLaw, tod
 
 
 def _read_records(
-    survey: Survey, law: OfficeLaw, today: date, office: str, shared_with: Sequence[str], notes: list[str]
+    survey: ImportSurvey, law: OfficeLaw, today: date, office: str, shared_with: Sequence[str], notes: list[str]
 ) -> Reading:
     hints = survey.hints
     stateless_statuses = [word for word, state in hints.statuses if state == NO_STATE]
-    joiner = Joiner(survey.sheets, office, hints.kind, stateless_statuses)
+    joiner = SheetJoiner(survey.sheets, office, hints.kind, stateless_statuses)
     sheets = (*joiner.main, *joiner.joined)
     reader = _RecordReader(sheets, hints, law, today, office)
 
     results: list[ParsedRight | Refusal] = []
     for record in joiner.records(None if hints.old_reading else reader.read_publication_date):
-        if shared_with and cells.country_in(record.first.fields.get("office", "")) in shared_with:
+        if shared_with and cells.parse_country(record.first.fields.get("office", "")) in shared_with:
             _read_owners_only(reader.owners, record, is_foreign=True)
             continue
         try:
             results.append(reader.read(record))
         except InvalidField as fault:
-            results.append(_refusal(record.first, record.number, fault))
+            results.append(_build_refusal(record.first, record.number, fault))
             _read_owners_only(reader.owners, record, is_foreign=fault.name == "office")
-        if len(results) > MOST_RECORDS:
-            raise UnreadableRegister(f"the register has more than {MOST_RECORDS:,} records", "take a part of it")
+        if len(results) > MAX_RECORDS:
+            raise UnreadableRegister(f"the register has more than {MAX_RECORDS:,} records", "take a part of it")
     if not results:
         raise UnreadableRegister(f"{sheets[0].name} has no record", "export the register with its rows")
 
@@ -212,37 +218,42 @@ def _read_records(
         if isinstance(result, Refusal):
             refusals.append(result)
         elif result.owners in faults_by_owners:
-            refusals.append(_refusal(result, result.number, faults_by_owners[result.owners]))
+            refusals.append(_build_refusal(result, result.number, faults_by_owners[result.owners]))
         else:
             rights.append(result)
 
     for sheet in sheets:
         notes += sheet.notes if sheet.is_xml else sheet.notes[:5]
-    notes += [*map(str, survey.lesser), *joiner.notes, *reader.list_notes(), *contradictions(rights, law, today)]
+    notes += [
+        *map(str, survey.lesser),
+        *joiner.notes,
+        *reader.list_notes(),
+        *describe_contradictions(rights, law, today),
+    ]
     files = tuple(FileRead(sheet.name, sheet.columns, tuple(dict.fromkeys(sheet.unused))) for sheet in sheets)
     return Reading(files, tuple(dict.fromkeys(notes)), tuple(refusals), tuple(joiner.repeated), tuple(rights))
 
 
-def _read_owners_only(reader: OwnerReader, record: Gathered, *, is_foreign: bool) -> None:
+def _read_owners_only(reader: OwnerReader, record: JoinedRecord, *, is_foreign: bool) -> None:
     """Read the owners of a record that is not imported.
 
     The user is asked about a refused record's owners in the same round. Those of another office's record only show how
     the file writes names.
     """
     with suppress(InvalidField):
-        parts = [part for _, part in _parts(record)]
+        parts = [part for _, part in _list_current_parts(record)]
         if is_foreign:
-            reader.add_evidence(parts)
+            reader.add_foreign_owners(parts)
         else:
             reader.read(parts)
 
 
-def _refusal(origin: Row | ParsedRight, number: str, fault: InvalidField) -> Refusal:
-    value = fault.value.replace(AND, "; ")[:200]
+def _build_refusal(origin: Row | ParsedRight, number: str, fault: InvalidField) -> Refusal:
+    value = fault.value.replace(VALUE_SEPARATOR, "; ")[:200]
     return Refusal(origin.file, origin.row, number, fault.name, value, fault.why, fault.remedy)
 
 
-def _survey_files(files: Sequence[File], hints: Hints, office: str, today: date, notes: list[str]) -> Survey:
+def _survey_files(files: Sequence[File], hints: Hints, office: str, today: date, notes: list[str]) -> ImportSurvey:
     """Parse the files into sheets, and find their issues.
 
     A file that is not a register only adds to `notes`, unless no file is one.
@@ -258,36 +269,36 @@ def _survey_files(files: Sequence[File], hints: Hints, office: str, today: date,
     notes += [f"{sheet.name} is not read: it has no number" for sheet in sheets if sheet not in numbered]
     usable_sheets = numbered or sheets
     if hints.old_reading:
-        notes.append(OLD_READING)
+        notes.append(OLD_READING_NOTE)
     else:
         for sheet in numbered:
-            publications.take_numbers_from_links(sheet)
-        notes += take_headings(usable_sheets, hints)
+            publications.replace_links_with_numbers(sheet)
+        notes += apply_headings(usable_sheets, hints)
         notes += dict.fromkeys(_assign_kinds(usable_sheets, hints, office))
     if sheets:
-        return Survey(usable_sheets, hints, office, today)
+        return ImportSurvey(usable_sheets, hints, office, today)
 
     # No header was recognised. Survey the first table anyway, and report that as its first issue.
     error = header_errors[0]
     assert error.sheet
-    survey = Survey([error.sheet], hints, office, today)
+    survey = ImportSurvey([error.sheet], hints, office, today)
     survey.points.insert(0, ImportIssue(error.message.removeprefix(f"{error.sheet.name}: "), error.remedy))
     return survey
 
 
 def _assign_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterator[str]:
     """Give each row the kind of right that its file shows, and yield a note where that may surprise the user."""
-    kind_by_word = KINDS | {normalise_words(word): kind for word, kind in hints.kinds}
+    kind_by_word = KIND_SYNONYMS | {normalise_words(word): kind for word, kind in hints.kinds}
     prefix_kinds = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
     yield from _note_unused_prefixes(sheets, [prefix for prefix, _ in prefix_kinds])
 
-    is_kind_known = hints.kind or any(map(kind_shown, sheets))
+    is_kind_known = hints.kind or any(map(infer_sheet_kind, sheets))
     for sheet in sheets:
         # A patent gazette has utility models too, so a kind outside the records is only a default, like the hint.
         has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.columns.items())
         has_titles = any(field == "words" and "title" in normalise_words(name) for name, field in sheet.columns.items())
         may_hold_other_kinds = sheet.records or hints.columns or hints.status or has_titles
-        sheet_kind = "" if has_kinds or hints.kind else kind_shown(sheet)
+        sheet_kind = "" if has_kinds or hints.kind else infer_sheet_kind(sheet)
 
         for row in sheet.rows:
             fields = row.fields
@@ -304,7 +315,7 @@ def _assign_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
                 fields["kind"] = kinds_by_prefix[0]
             elif not is_kind_known and "kind" not in fields and may_hold_other_kinds:
                 yield "nothing shows the kind, so the rights are trade marks; if they are not, say 'kind: KIND'"
-            elif may_be_patent_document and (document_kind := publications.kind_shown(fields, office)):
+            elif may_be_patent_document and (document_kind := publications.infer_document_kind(fields, office)):
                 fields["kind"] = kind_by_word.get(document_kind, document_kind)
                 yield f"a right whose number or kind code is that of a {document_kind} is read as a {fields['kind']}"
             elif row_kind and hints.kind not in {"", row_kind.value}:
@@ -342,21 +353,23 @@ def _read_sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list
                 json_files.append((title, table))
                 continue
 
-            if len(sheets) + len(header_errors) >= MOST_TABLES:
-                raise UnreadableRegister(f"the register has more than {MOST_TABLES} tables", "name fewer files")
+            if len(sheets) + len(header_errors) >= MAX_TABLES:
+                raise UnreadableRegister(f"the register has more than {MAX_TABLES} tables", "name fewer files")
             row_count, cell_count = _measure_table(table)
             total_rows += row_count
             total_cells += cell_count
-            if total_rows > MOST_ROWS or total_cells > MOST_CELLS:
-                message = f"with {title}, the register has more than {MOST_ROWS:,} rows or {MOST_CELLS:,} cells"
+            if total_rows > MAX_TOTAL_ROWS or total_cells > MAX_TOTAL_CELLS:
+                message = (
+                    f"with {title}, the register has more than {MAX_TOTAL_ROWS:,} rows or {MAX_TOTAL_CELLS:,} cells"
+                )
                 raise UnreadableRegister(message, "take a part of it")
 
             try:
                 if isinstance(table, bytes):
-                    sheet = sheet_of_text(title, table, hints)
+                    sheet = read_delimited_sheet(title, table, hints)
                 else:
                     assert isinstance(book, Workbook)
-                    sheet = sheet_of_rows(title, table, hints, counts_from_1904=book.counts_from_1904)
+                    sheet = read_workbook_sheet(title, table, hints, counts_from_1904=book.counts_from_1904)
                     for row in sheet.rows:
                         row.headings = (book.title_of(title),)
                 sheets.append(sheet)
@@ -364,9 +377,9 @@ def _read_sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list
                 header_errors.append(error)
 
     if xml_files:
-        sheets += sheets_of_xml(xml_files, hints, office, header_errors)
+        sheets += read_xml_sheets(xml_files, hints, office, header_errors)
     if json_files:
-        sheets.append(sheet_of_nested(json_files, hints, outline_of(json_files, hints)))
+        sheets.append(read_nested_sheet(json_files, hints, read_outline(json_files, hints)))
     return sheets, header_errors
 
 
@@ -394,10 +407,10 @@ class _RecordReader:
         column_by_field = {field: column for column, field in columns}
         self._mapped_fields = set(column_by_field)
         self._office_column = column_by_field.get("office", "office")
-        extension_units = re.findall(_UNITS, words_of(column_by_field.get("extension", "")))
+        extension_units = re.findall(_UNITS, normalise_column_name(column_by_field.get("extension", "")))
         self._extension_unit = extension_units[0] if extension_units else "day"
         self._has_designations = not hints.old_reading and any(
-            field == "filed" and "designation" in words_of(column) for column, field in columns
+            field == "filed" and "designation" in normalise_column_name(column) for column, field in columns
         )
         self._has_licences = not self._mapped_fields.isdisjoint(("exclusive", *_LICENCE_DATES))
         self._has_padded_classes = any(
@@ -413,9 +426,11 @@ class _RecordReader:
         # A status may come from a heading, without a column.
         self._all_rows_have_status = all("status" in row.fields for sheet in sheets for row in sheet.rows)
         self._files_show_grants = any(
-            "registered" in row.fields or registration_number(row.fields) for sheet in sheets for row in sheet.rows
+            "registered" in row.fields or read_registration_number(row.fields) for sheet in sheets for row in sheet.rows
         )
-        self._has_unread_grants = any("grant" in words_of(column) for sheet in sheets for column in sheet.unused)
+        self._has_unread_grants = any(
+            "grant" in normalise_column_name(column) for sheet in sheets for column in sheet.unused
+        )
 
         self._date_readers: dict[str, DateReader] = {}  # by file
         for sheet in sheets:
@@ -442,11 +457,11 @@ class _RecordReader:
         except InvalidField:
             return None
 
-    def read(self, record: Gathered) -> ParsedRight:
+    def read(self, record: JoinedRecord) -> ParsedRight:
         """Read a record, and merge its further notices. Raises InvalidField, also if the notices disagree."""
         owners_from_notice: Names = ()
         for notice in record.notices:
-            if owners_of(notice.first) and not owners_of(record.first):
+            if join_row_owners(notice.first) and not join_row_owners(record.first):
                 owners_from_notice = self._read_notice(notice).owners
                 break
 
@@ -456,23 +471,27 @@ class _RecordReader:
             self._note("records that agree on one right count as one")
         return right
 
-    def _read_notice(self, notice: Gathered, fallback_owners: Names = ()) -> ParsedRight:
+    def _read_notice(self, notice: JoinedRecord, fallback_owners: Names = ()) -> ParsedRight:
         try:
             return self._read_right(notice, fallback_owners)
         except InvalidField as fault:
             raise fault.at(f"row {notice.first.row}") from None
 
-    def _read_right(self, record: Gathered, fallback_owners: Names) -> ParsedRight:
+    def _read_right(self, record: JoinedRecord, fallback_owners: Names) -> ParsedRight:
         if record.fault:
             raise record.fault
         main_row = record.first
-        parts = _parts(record)
+        parts = _list_current_parts(record)
         fields, file_by_field = _collect_single_fields(parts)
         kind = self._read_kind(fields)
-        if self._office and "office" not in fields and cells.office_before(record.number) not in {"", self._office}:
+        if (
+            self._office
+            and "office" not in fields
+            and cells.find_office_prefix(record.number) not in {"", self._office}
+        ):
             self._note(f"some numbers begin with the code of another office, and are taken for {self._office}")
 
-        dates: Days = {
+        dates: RecordDates = {
             name: self._date_readers[file_by_field[name]].read(name, fields[name])
             for name in _RIGHT_DATES
             if name in fields
@@ -485,8 +504,8 @@ class _RecordReader:
         if self._has_designations and filed and registered and registered < filed:
             self._note("a mark that is registered before its designation counts as registered on the designation")
             registered = filed
-        registration = registration_number(main_row.fields)
-        if cells.is_lost(registration):
+        registration = read_registration_number(main_row.fields)
+        if cells.is_spreadsheet_damage(registration):
             self._note("a spreadsheet has destroyed registration numbers: export this column as text")
 
         status = fields.get("status", "")
@@ -499,11 +518,11 @@ class _RecordReader:
             registered = self._estimate_design_grant(main_row.fields, published)
         has_term_facts = any((status, filed, registered, expires, ended, "extension" in fields))
         if not has_term_facts and self._has_run_out(state, kind, published):
-            state = state_for(kind, "expired")
-        expires = (ended or expires) if is_ended(state) else (expires or ended)
+            state = translate_state(kind, "expired")
+        expires = (ended or expires) if is_ended_state(state) else (expires or ended)
 
         parse_date = self._date_readers[main_row.file].read
-        priorities, basic_marks, pledges, fee_due = particulars_in(parts, parse_date, self._notes)
+        priorities, basic_marks, pledges, fee_due = parse_particulars(parts, parse_date, self._notes)
         self._check_dates(fields, filed, registered, expires, [priority.filed for priority in priorities])
         if not expires and PHASE[State(state)] is Phase.PROTECTED:
             self._note("a registered right without an expiry date counts as renewed until today")
@@ -512,15 +531,15 @@ class _RecordReader:
         if len(owners) > 1:
             self._note("co-owners get equal shares")
         licences = tuple(dict.fromkeys(self._read_licences(parts)))
-        words = cells.text_in("words", fields.get("words", ""))
+        words = cells.parse_text("words", fields.get("words", ""))
         parties = (*owners, *(licence.licensee for licence in licences), *(pledge.pledgee for pledge in pledges))
-        if len(parties) > MOST_PARTIES or len(words) + sum(map(len, parties)) > LONGEST_RECORD:
-            reason = f"the right has more than {MOST_PARTIES} parties or {LONGEST_RECORD:,} characters"
+        if len(parties) > MAX_PARTIES or len(words) + sum(map(len, parties)) > MAX_RECORD_CHARS:
+            reason = f"the right has more than {MAX_PARTIES} parties or {MAX_RECORD_CHARS:,} characters"
             raise InvalidField("owner", owners[0], reason, "shorten it")
 
         classes = self._read_classes(parts) if kind is Kind.TRADE_MARK else ()
-        territory_text = AND.join(part["territory"] for _, part in parts if "territory" in part)
-        territory = cells.offices_in("territory", territory_text) if territory_text else ()
+        territory_text = VALUE_SEPARATOR.join(part["territory"] for _, part in parts if "territory" in part)
+        territory = cells.parse_offices("territory", territory_text) if territory_text else ()
         return ParsedRight(
             main_row.file, main_row.row, kind.value, record.number, registration, words, status, state,
             filed, published, registered, expires, owners, country, classes, territory, licences,
@@ -528,7 +547,13 @@ class _RecordReader:
         )  # fmt: skip
 
     def _determine_state(
-        self, fields: Fields, row_fields: Fields, kind: Kind, dates: Days, registered: date | None, registration: str
+        self,
+        fields: Fields,
+        row_fields: Fields,
+        kind: Kind,
+        dates: RecordDates,
+        registered: date | None,
+        registration: str,
     ) -> str:
         """Determine a right's state from its status, its dates and its kind code. Raises InvalidField.
 
@@ -539,25 +564,25 @@ class _RecordReader:
         expires = dates.get("expires")
         is_stateless = self._look_up_status(status) == NO_STATE
         if is_stateless:
-            state = state_for(kind, self._choose_default_state(registered, expires))
+            state = translate_state(kind, self._choose_default_state(registered, expires))
         else:
-            state = state_for(kind, self._interpret_status(fields, kind, registered, expires, registration))
+            state = translate_state(kind, self._interpret_status(fields, kind, registered, expires, registration))
 
         has_status = bool(status) and not is_stateless
         has_standard_state = "state" in fields and not is_stateless
-        is_undocumented_grant = state in GRANTED and not (registered or registration)
+        is_undocumented_grant = state in GRANTED_STATES and not (registered or registration)
         if not has_status and not has_standard_state and not self._hints.old_reading:
-            has_facts = filed or registered or expires or registration or publications.code_of(row_fields)
+            has_facts = filed or registered or expires or registration or publications.find_kind_code(row_fields)
             if status and not (has_facts or self._hints.status):
                 raise InvalidField("status", status, "nothing says whether the right is granted", "say 'status: STATE'")
             state = self._infer_state(state, row_fields, kind, registered, is_granted=bool(expires or registration))
         elif is_undocumented_grant and self._is_live_application(status, kind, row_fields):
-            state = state_for(kind, publications.APPLICATION)
-        elif state in PENDING and not self._hints.old_reading:
+            state = translate_state(kind, publications.APPLICATION)
+        elif state in PENDING_STATES and not self._hints.old_reading:
             self._check_pending(status, kind, row_fields, has_grant_date=registered not in {None, filed})
 
-        if dates.get("ended") and not has_status and not is_ended(state):
-            state = state_for(kind, self._infer_ended_state(state, fields["ended"], dates, registration))
+        if dates.get("ended") and not has_status and not is_ended_state(state):
+            state = translate_state(kind, self._infer_ended_state(state, fields["ended"], dates, registration))
         return state
 
     def _estimate_design_grant(self, fields: Fields, published: date | None) -> date | None:
@@ -567,7 +592,7 @@ class _RecordReader:
         """
         if self._law.kinds[Kind.DESIGN].term_from is not TermStart.REGISTRATION or self._hints.old_reading:
             return None
-        if not published or published > self._today or not publications.kind_shown(fields, self._office):
+        if not published or published > self._today or not publications.infer_document_kind(fields, self._office):
             return None
         self._note("a design patent without a date of grant counts as granted on the day of its publication")
         return published
@@ -582,9 +607,11 @@ class _RecordReader:
         if self._look_up_status(status) or self._uses_word_pending or self._has_unread_grants:
             return False
 
-        code = max(publications.code_of(fields), publications.code_of({"number": fields.get("number", "")}))
-        office = publications.office_of(fields) or self._office
-        if publications.state_shown(code, office) != publications.APPLICATION:
+        code = max(
+            publications.find_kind_code(fields), publications.find_kind_code({"number": fields.get("number", "")})
+        )
+        office = publications.find_publishing_office(fields) or self._office
+        if publications.infer_state_from_code(code, office) != publications.APPLICATION:
             return False
         self._note(f"'{status}' is read as published with the kind code of an application")
         return True
@@ -595,7 +622,7 @@ class _RecordReader:
         A patent is filed before it is published, so it must have expired by then.
         """
         law = self._law.kinds[kind]
-        if kind not in {Kind.PATENT, Kind.UTILITY_MODEL} or state not in GRANTED or self._hints.old_reading:
+        if kind not in {Kind.PATENT, Kind.UTILITY_MODEL} or state not in GRANTED_STATES or self._hints.old_reading:
             return False
         if not published or not law.is_known or published >= self._today:
             return False
@@ -611,15 +638,19 @@ class _RecordReader:
         """
         if kind is Kind.TRADE_MARK:
             return
-        code = publications.code_of(fields)
-        office = publications.office_of(fields) or self._office
-        is_user_defined = self._look_up_status(status) and not state_of(status, self._status_office, kind)
-        code_state = self._look_up_code(code, office) or publications.state_shown(code, office)
+        code = publications.find_kind_code(fields)
+        office = publications.find_publishing_office(fields) or self._office
+        is_user_defined = self._look_up_status(status) and not parse_status(status, self._status_office, kind)
+        code_state = self._look_up_code(code, office) or publications.infer_state_from_code(code, office)
 
         if has_grant_date and is_user_defined:
             evidence = "a date of grant"
             alternative = "'ignore' that date"
-        elif code_state in GRANTED and status and (is_user_defined or office not in publications.B_IS_NO_GRANT):
+        elif (
+            code_state in GRANTED_STATES
+            and status
+            and (is_user_defined or office not in publications.OFFICES_WHERE_B_IS_NO_GRANT)
+        ):
             evidence = f"the kind code {code}"
             alternative = f"give {code} that meaning"
         else:
@@ -651,22 +682,22 @@ class _RecordReader:
         code = ""
         number_suffix = ""  # may be no kind code, but counts as one if the user's `statuses` names it
         if kind is not Kind.TRADE_MARK:
-            code = publications.code_of(fields)
-            number_suffix = publications.code_of({"publication": fields.get("number", "")})
+            code = publications.find_kind_code(fields)
+            number_suffix = publications.find_kind_code({"publication": fields.get("number", "")})
         possible_code = code or number_suffix
-        office = publications.office_of(fields) or self._office
+        office = publications.find_publishing_office(fields) or self._office
 
         user_state = self._look_up_code(possible_code, office)
-        if registered and user_state in PENDING:
+        if registered and user_state in PENDING_STATES:
             self._note(f"a date of grant counts before what 'statuses' says of the kind code {possible_code}")
         elif user_state and user_state != NO_STATE:
-            return state_for(kind, user_state)
+            return translate_state(kind, user_state)
 
         user_default = self._hints.status
         may_be_undated_grant = not is_granted and self._may_lack_grant_date(code, office)
-        state = publications.state_shown(code, office)
+        state = publications.infer_state_from_code(code, office)
         evidence = f"the kind code {code}"
-        if registered or (not state and user_default and "number" in fields and registration_number(fields)):
+        if registered or (not state and user_default and "number" in fields and read_registration_number(fields)):
             state = publications.GRANT
             evidence = "a date or number of grant"
         elif not state and not is_granted and self._files_show_grants and not may_be_undated_grant:
@@ -682,12 +713,12 @@ class _RecordReader:
                 self._note(f"the kind code {code} can be that of an application or of a grant, so 'status' counts")
             return default_state
 
-        if is_ended(default_state) or PHASE[State(state)] is PHASE[State(default_state)]:
+        if is_ended_state(default_state) or PHASE[State(state)] is PHASE[State(default_state)]:
             return default_state
         if user_default:
-            message = f"a right with {evidence} is {state_for(kind, state)}, despite 'status: {user_default}'"
+            message = f"a right with {evidence} is {translate_state(kind, state)}, despite 'status: {user_default}'"
             self._note(f"{message}; 'ignore' that column if it misleads")
-        return state_for(kind, state)
+        return translate_state(kind, state)
 
     def _may_lack_grant_date(self, code: str, office: str) -> bool:
         """Return whether a document with this kind code may be a grant, although the file gives no date for it."""
@@ -703,7 +734,7 @@ class _RecordReader:
         reason = "this kind code may be that of an application or of a grant"
         return InvalidField("status", code, reason, f"say 'statuses: {{{code}: STATE}}'")
 
-    def _infer_ended_state(self, state: str, ended_text: str, dates: Days, registration: str) -> str:
+    def _infer_ended_state(self, state: str, ended_text: str, dates: RecordDates, registration: str) -> str:
         """Infer the state of a right with an end date and no status. Raises InvalidField if it was granted later."""
         ended = dates["ended"] or date.max
         registered = dates.get("registered")
@@ -719,7 +750,7 @@ class _RecordReader:
             return "withdrawn"
         return "cancelled" if expires and expires > ended else "expired"
 
-    def _apply_extension(self, text: str, date_reader: DateReader, kind: Kind, dates: Days) -> date | None:
+    def _apply_extension(self, text: str, date_reader: DateReader, kind: Kind, dates: RecordDates) -> date | None:
         """Return the last day of the extended term, or None if the extension is left out.
 
         `text` is that day, or a length of time to add to the longest term.
@@ -762,7 +793,7 @@ class _RecordReader:
 
     def _read_kind(self, fields: Fields) -> Kind:
         """Return the kind of right. Raises InvalidField if it is unknown or unsupported, or the record is foreign."""
-        office = cells.country_in(fields.get("office", ""))
+        office = cells.parse_country(fields.get("office", ""))
         if self._office and office not in {"", self._office} and not self._office.startswith("Q"):
             reason = f"the record is from another register than that of {self._office}"
             remedy = f"give the file to that office too, or say 'ignore: {quote_for_scenario(self._office_column)}'"
@@ -774,7 +805,7 @@ class _RecordReader:
             choices = format_short_list(choice.value for choice in Kind)
             remedy = f"say 'kinds: {{{quote_for_scenario(word)}: KIND}}' with {choices}"
             raise InvalidField("kind", word, "kind unknown", remedy)
-        if self._law.refusal_of(kind):
+        if self._law.check_kind(kind):
             reason = f"ipchain has no law of {self._office or 'the office'} for this kind of right"
             raise InvalidField("kind", word, reason, "take the row away")
         return kind
@@ -797,27 +828,27 @@ class _RecordReader:
 
         has_registration = bool(registered or registration)
         has_registration_column = not self._mapped_fields.isdisjoint(("registered", "registration_number"))
-        if is_dead(status):
+        if is_dead_status(status):
             if has_registration_column and not has_registration and not expires:
                 self._note(f"'{status}' is read as withdrawn without a date or number of registration")
                 return "withdrawn"
             self._note("a right that is not in force counts as expired, or as cancelled before its expiry date")
             return "cancelled" if expires and expires > self._today else "expired"
 
-        if is_live(status):
+        if is_live_status(status):
             if has_registration or has_registration_column:
                 self._note(f"'{status}' is read as registered with a date or number of registration, else as filed")
                 return "registered" if has_registration else "filed"
             if expires or kind is Kind.PATENT or self._uses_word_pending:
                 self._note(f"'{status}' is read as registered")
                 return "registered"
-            if self._hints.status and not (is_ended(self._hints.status) or self._hints.old_reading):
+            if self._hints.status and not (is_ended_state(self._hints.status) or self._hints.old_reading):
                 return self._hints.status
 
         if not status:
             remedy = "write it, or say 'status: registered' for all such records, or 'filed' for those without a grant"
             raise InvalidField("status", status, "the record has no status", remedy)
-        is_ambiguous = has_no_equal(status) or is_live(status)
+        is_ambiguous = is_ambiguous_status(status) or is_live_status(status)
         reason = "this status fits several states, or none" if is_ambiguous else "status unknown"
         remedy = f"say what it means: 'statuses: {{{quote_for_scenario(status)}: STATE}}'"
         raise InvalidField("status", status, reason, remedy)
@@ -827,11 +858,11 @@ class _RecordReader:
         key = (status, office_text, kind)
         if key not in self._state_cache:
             word = _strip_decimal(status)
-            office = cells.country_in(office_text) or self._status_office
+            office = cells.parse_country(office_text) or self._status_office
             user_state = self._look_up_status(status)
-            state = user_state or state_of(word, office, kind)
+            state = user_state or parse_status(word, office, kind)
             self._state_cache[key] = state
-            is_unusual = not user_state and state != state_of(word, kind=kind)
+            is_unusual = not user_state and state != parse_status(word, kind=kind)
             if is_unusual and not word.isdecimal() and office != self._office:
                 self._note(f"'{truncate(status)}' is read as {state}, as in the files of {office}")
         return self._state_cache[key]
@@ -864,7 +895,7 @@ class _RecordReader:
         for _, part in parts:
             if "classes" in part and _cached_normalise(part.get("class_system", "nice")) in _NICE:
                 text = _US_CLASSES.sub("", part["classes"]) if is_us_register else part["classes"]
-                class_lists.append(cells.classes_in(text, is_padded=self._has_padded_classes))
+                class_lists.append(cells.parse_nice_classes(text, is_padded=self._has_padded_classes))
         if len(class_lists) == 1:
             return class_lists[0]
         return tuple(sorted(set().union(*class_lists)))
@@ -878,7 +909,7 @@ class _RecordReader:
                 licensees = ""  # a licence without a licensee, which is refused below
             if licensees is None or (licensees and cells.is_blank(licensees)):
                 continue
-            if not cells.licence_in_force(part.get("licence_status", "")):
+            if not cells.is_licence_in_force(part.get("licence_status", "")):
                 self._note("a licence that has ended is left out")
                 continue
 
@@ -893,15 +924,15 @@ class _RecordReader:
             if start and end and end < start:
                 raise InvalidField("licence_end", part["licence_end"], "this is before its start", "correct the dates")
 
-            exclusive = cells.exclusive_in(part.get("exclusive", "no"))
-            territory = cells.offices_in("licence_territory", part.get("licence_territory", ""))
-            classes = cells.classes_in(part.get("licence_classes", ""))
-            for name in filter(str.strip, licensees.split(AND)):
-                yield Licence(cells.text_in("licensee", name.strip()), exclusive, start, end, territory, classes)
+            exclusive = cells.parse_exclusivity(part.get("exclusive", "no"))
+            territory = cells.parse_offices("licence_territory", part.get("licence_territory", ""))
+            classes = cells.parse_nice_classes(part.get("licence_classes", ""))
+            for name in filter(str.strip, licensees.split(VALUE_SEPARATOR)):
+                yield Licence(cells.parse_text("licensee", name.strip()), exclusive, start, end, territory, classes)
 
 
 _cached_normalise: Final = lru_cache(maxsize=256)(normalise_words)
-_cached_kind_of: Final = lru_cache(maxsize=256)(kind_of)
+_cached_kind_of: Final = lru_cache(maxsize=256)(parse_right_kind)
 _SINGLE_VALUED_FIELDS: Final = frozenset(("kind", "office", "status", "state", "words", "extension", *_RIGHT_DATES))
 
 
@@ -916,11 +947,11 @@ def _detect_status_office(sheets: Sequence[Sheet], status_words: set[str]) -> st
 
 def _build_date_reader(sheet: Sheet, hints: Hints, today: date) -> DateReader:
     """Build a sheet's date reader, with the order of day and month that is stated or that its dates prove."""
-    date_fields = set(sheet.columns.values()).intersection(MAY_BE_DATES)
+    date_fields = set(sheet.columns.values()).intersection(POSSIBLE_DATE_FIELDS)
     parts = (part for row in sheet.rows for part in (row.fields, *row.more))
     texts = {part[name] for part in parts for name in date_fields if name in part}
     stated_order = hints.dates or sheet.date_order
-    order = stated_order or order_shown(texts)
+    order = stated_order or infer_date_order(texts)
     return DateReader(order, today, is_stated=bool(stated_order), old_reading=hints.old_reading)
 
 
@@ -944,7 +975,7 @@ def _merge_notice(right: ParsedRight, notice: ParsedRight) -> ParsedRight:
     return right
 
 
-def _parts(record: Gathered) -> list[tuple[str, Fields]]:
+def _list_current_parts(record: JoinedRecord) -> list[tuple[str, Fields]]:
     """List the rows and elements of a record that are still current, each with its file.
 
     The main row is always included, but without its owner, classes and licensee if it is not current.
@@ -967,7 +998,7 @@ def _parts(record: Gathered) -> list[tuple[str, Fields]]:
 def _is_current(fields: Fields) -> bool:
     if "current" not in fields:
         return "until" not in fields or cells.is_blank(fields["until"])
-    is_current = cells.yes_or_no(fields["current"])
+    is_current = cells.parse_yes_or_no(fields["current"])
     if is_current is None:
         raise InvalidField("current", fields["current"], "a row either counts or not", "write yes or no")
     return is_current
@@ -1002,4 +1033,4 @@ def _build_conflict_fault(name: str, texts: Sequence[str], file: str) -> Invalid
 
 def _has_licence_details(part: Fields) -> bool:
     has_dates = not all(cells.is_blank(part.get(name, "")) for name in _LICENCE_DATES)
-    return has_dates or ("exclusive" in part and bool(cells.yes_or_no(part["exclusive"])))
+    return has_dates or ("exclusive" in part and bool(cells.parse_yes_or_no(part["exclusive"])))

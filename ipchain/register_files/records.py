@@ -17,16 +17,16 @@ from ipchain.problems import truncate
 from ipchain.rights.lifecycle import State
 from ipchain.structs import reads_old_pickles
 
-MOST_BYTES: Final = 384 << 20
+MAX_REGISTER_BYTES: Final = 384 << 20
 """For all files of one register together, unpacked. A mark takes up to 2 KB in ST.96."""
-MOST_FILES: Final = 100_000
-MOST_TABLES: Final = 200
-MOST_PARTIES: Final = 50
-MOST_RECORDS: Final = 200_000
-MOST_ROWS: Final = 1_000_000
-MOST_CELLS: Final = 16_000_000
+MAX_REGISTER_FILES: Final = 100_000
+MAX_TABLES: Final = 200
+MAX_PARTIES: Final = 50
+MAX_RECORDS: Final = 200_000
+MAX_TOTAL_ROWS: Final = 1_000_000
+MAX_TOTAL_CELLS: Final = 16_000_000
 """The limits on rows and cells apply to all tables together."""
-MOST_VALUES: Final = 100
+MAX_SAMPLE_VALUES: Final = 100
 """How many distinct values of a column are kept as samples, to show to the user and to guess the column's field."""
 
 _JSON_SUFFIXES: Final = (".json", ".jsonl", ".ndjson")
@@ -92,12 +92,12 @@ ENCODINGS: Final = (
 )  # fmt: skip
 """The encodings that a user can name."""
 
-OLD_READING: Final = (
+OLD_READING_NOTE: Final = (
     "the register is read as ipchain 0.2 read it, which can lose owners and mistake kinds and states; "
     "'ipchain import' shows today's reading"
 )
 
-AND: Final = "\x1f"
+VALUE_SEPARATOR: Final = "\x1f"
 """Separates the values of a field that has several."""
 
 REFUSE: Final = "refuse"
@@ -326,7 +326,7 @@ def is_data_file(name: str) -> bool:
     return name.lower().endswith(DATA_SUFFIXES) and not re.search(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX)", name)
 
 
-def data_files(names: Iterable[str]) -> tuple[str, ...]:
+def select_data_files(names: Iterable[str]) -> tuple[str, ...]:
     """Select the files of a folder or archive to read, in sorted order.
 
     JSON files beside tables or XML are left out, because they usually only describe those.

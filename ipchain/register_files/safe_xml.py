@@ -13,7 +13,7 @@ from xml.parsers import expat
 from ipchain.problems import truncate
 from ipchain.register_files.records import UnreadableRegister
 
-DEEPEST: Final = 64
+MAX_NESTING_DEPTH: Final = 64
 _MAX_TAG_BYTES: Final = 4 << 20
 _CHUNK_BYTES: Final = 1 << 20
 _MAX_NAMES: Final = 10_000
@@ -26,7 +26,7 @@ def is_xml(raw: bytes) -> bool:
     return re.match(rb"[\xef\xbb\xbf\xff\xfe\s]*<[?!A-Za-z]", raw[:400].replace(b"\0", b"")) is not None
 
 
-def documents_in(raw: bytes) -> Iterator[tuple[bytes, int]]:
+def split_xml_documents(raw: bytes) -> Iterator[tuple[bytes, int]]:
     """Yield each XML document in a file with the number of lines above it. The USPTO's weekly files hold many."""
     after_first_tag = raw.find(b"<") + 1
     start = 0
@@ -92,9 +92,9 @@ def parse_xml(
         raise UnreadableRegister(f"{name} names an encoding that it does not have", "save it as UTF-8") from None
 
 
-def too_deep(name: str) -> UnreadableRegister:
+def build_too_deep_error(name: str) -> UnreadableRegister:
     """Build the error for a file that nests its elements too deeply."""
-    return UnreadableRegister(f"{name} nests elements more than {DEEPEST} deep", "export the register again")
+    return UnreadableRegister(f"{name} nests elements more than {MAX_NESTING_DEPTH} deep", "export the register again")
 
 
 def _split_into_chunks(name: str, raw: bytes, encoding: str | None) -> Iterator[bytes]:

@@ -82,7 +82,7 @@ class St96Export(NamedTuple):
     not_carried: Counter[str]
 
 
-def as_st96(extracts: Iterable[Extract], on: date, names: Mapping[str, str]) -> St96Export:
+def export_st96(extracts: Iterable[Extract], on: date, names: Mapping[str, str]) -> St96Export:
     """Export the rights as of the day `on`. `names` has the name of each party whose name is not its id."""
     registers: dict[tuple[str, str], list[Extract]] = {}
     for extract in extracts:
@@ -91,10 +91,10 @@ def as_st96(extracts: Iterable[Extract], on: date, names: Mapping[str, str]) -> 
     files = []
     losses: Counter[str] = Counter()
     for (office, kind), rights in sorted(registers.items()):
-        losses.update(code for extract in rights for code in not_carried(extract, names))
+        losses.update(code for extract in rights for code in find_export_losses(extract, names))
         if kind not in _WRITE_BY_KIND:
             continue
-        numbered_rights = list(zip(rights, numbers_of(rights), strict=True))
+        numbered_rights = list(zip(rights, assign_export_numbers(rights), strict=True))
         header = f'<?xml version="1.0" encoding="UTF-8"?>\n<!-- {office} on {on}; simulated, no legal effect -->\n'
         body = _WRITE_BY_KIND[kind](_Writer(on, names), numbered_rights)
         content = b"".join(piece.encode() for piece in chain((header,), body))
@@ -102,7 +102,7 @@ def as_st96(extracts: Iterable[Extract], on: date, names: Mapping[str, str]) -> 
     return St96Export(tuple(files), losses)
 
 
-def not_carried(extract: Extract, names: Mapping[str, str]) -> set[str]:
+def find_export_losses(extract: Extract, names: Mapping[str, str]) -> set[str]:
     """Return the keys of `NOT_CARRIED` that apply to this right."""
     owners = [owner for owner, _, _ in extract.owners]
     sole_owner = owners[0] if len(owners) == 1 else None
@@ -125,7 +125,7 @@ def not_carried(extract: Extract, names: Mapping[str, str]) -> set[str]:
     return {*extract.remarks, *lost_interests, *(code for code, is_lost in is_lost_by_code.items() if is_lost)}
 
 
-def numbers_of(rights: Sequence[Extract]) -> Iterator[str]:
+def assign_export_numbers(rights: Sequence[Extract]) -> Iterator[str]:
     """Yield the number of each right in one file. A name that would collide with another number gets a suffix."""
     used_keys = {number_key(extract.number) for extract in rights if extract.number}
     for extract in rights:
@@ -366,7 +366,7 @@ class _Writer:
                 _leaf("com:LicenceCategory", "Exclusive" if licence.exclusive else "NonExclusive"),
                 _leaf("com:SublicenceIndicator", "true" if is_sublicence else None),
                 _leaf("com:RelatedLicenceIdentifier", licence.parent or None),
-                _goods(prefix, licence.goods),
+                _format_limitation(prefix, licence.goods),
                 _leaf("com:TerritoryLimitationText", " ".join(licence.territory)),
                 _leaf("com:PeriodLimitationStartDate", licence.begins),
                 _leaf("com:PeriodLimitationEndDate", ended_on or licence.until),
@@ -377,7 +377,7 @@ class _Writer:
             yield _nest(
                 f"{prefix}:Licence",
                 _leaf("com:LicenceCategory", "Security interest"),
-                _goods(prefix, pledge.goods),
+                _format_limitation(prefix, pledge.goods),
                 _leaf("com:PeriodLimitationStartDate", pledge.entered_on),
                 _nest(f"{prefix}:LicenseeBag", self._format_party(f"{prefix}:Licensee", pledge.holder)),
             )
@@ -423,7 +423,7 @@ def _format_class_description(nice_class: int) -> str:
     return _nest("tmk:ClassDescription", _leaf("tmk:ClassNumber", nice_class), "<tmk:GoodsServicesDescriptionText/>")
 
 
-def _goods(prefix: str, classes: Sequence[int]) -> str:
+def _format_limitation(prefix: str, classes: Sequence[int]) -> str:
     """Format the limitation of a licence to some classes, which only marks have."""
     if prefix == "dgn":
         return _leaf("dgn:LimitationIndicator", "false")

@@ -1,7 +1,7 @@
 """Map the status words of offices to life-cycle states, and their words for a right to its kind.
 
-The states are named as for a trade mark; `state_for` translates them for other kinds. A word that has several meanings,
-or none in the life cycle, is not guessed.
+The states are named as for a trade mark; `translate_state` translates them for other kinds. A word that has several
+meanings, or none in the life cycle, is not guessed.
 
 Sources: the data releases of the UK, Australian, French and US offices, and WIPO ST.96. Words in other languages are
 their usual translations.
@@ -14,15 +14,15 @@ from typing import Final
 
 from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.records import NO_STATE, STATES
-from ipchain.rights.law import TABLES
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import PHASE, Phase, State
 
 NOT_IN_FORCE: Final = "not in force"
 """The status of a right that has ended, where its file does not say how."""
 
-PENDING: Final = frozenset(("filed", "examination", "published"))
-GRANTED: Final = frozenset(("registered", "in-force"))
+PENDING_STATES: Final = frozenset(("filed", "examination", "published"))
+GRANTED_STATES: Final = frozenset(("registered", "in-force"))
 """The states of a right before and after its grant, while it is neither opposed nor challenged."""
 
 _WORDS_BY_STATE: Final[Mapping[str, str]] = {
@@ -200,13 +200,13 @@ _MARK_STATES: Final = {
 _DESIGN_STATES: Final = {"refused": "rejected", "cancelled": "invalidated"}
 
 
-def state_of(word: str, office: str = "", kind: Kind = Kind.TRADE_MARK) -> str:
+def parse_status(word: str, office: str = "", kind: Kind = Kind.TRADE_MARK) -> str:
     """Return the state that a status word of this office means, or an empty string if it is unknown.
 
     A status with several parts (`Live/Registered`, `Abandoned - no response`) has the state on which they agree. An
     unknown part is accepted only as the cause of an end, and only if it does not put that end in doubt.
     """
-    patent_words = _PATENT_WORDS if TABLES[kind] is TABLES[Kind.PATENT] else {}
+    patent_words = _PATENT_WORDS if LIFE_CYCLE_TABLES[kind] is LIFE_CYCLE_TABLES[Kind.PATENT] else {}
     state_by_word = ChainMap(_OFFICE_WORDS.get(office, {}), _STATE_BY_WORD, patent_words)
     if state := state_by_word.get(normalise_words(word)):
         return state
@@ -224,41 +224,41 @@ def state_of(word: str, office: str = "", kind: Kind = Kind.TRADE_MARK) -> str:
         return ""
 
     state = states.pop()
-    if is_ended(state):
+    if is_ended_state(state):
         is_in_doubt = any(part in _LIVE_WORDS or _QUALIFIER.search(part) for part in other_parts)
     else:
         is_in_doubt = any(part not in _LIVE_WORDS and part not in _STAGE_WORDS for part in other_parts)
     return "" if is_in_doubt else state
 
 
-def is_live(word: str) -> bool:
+def is_live_status(word: str) -> bool:
     """Return whether a word says that a right has not ended, without saying whether it is granted."""
     return normalise_words(word) in _LIVE_WORDS
 
 
-def is_dead(word: str) -> bool:
+def is_dead_status(word: str) -> bool:
     """Return whether a word says that a right has ended, without saying how."""
     return normalise_words(word) in _ENDED_WORDS
 
 
-def is_ended(state: str) -> bool:
+def is_ended_state(state: str) -> bool:
     """Return whether this is the name of a state in which a right has ended."""
     return state not in {"", NO_STATE} and PHASE[State(state)] is Phase.ENDED
 
 
-def has_no_equal(word: str) -> bool:
+def is_ambiguous_status(word: str) -> bool:
     """Return whether this is a word that offices use, but that fits several states or none."""
     return normalise_words(word) in _AMBIGUOUS_WORDS
 
 
-def kind_of(word: str) -> Kind | None:
+def parse_right_kind(word: str) -> Kind | None:
     """Return the kind of right that a word names, or None if it is unknown."""
     return _KIND_BY_WORD.get(normalise_words(word))
 
 
-def state_for(kind: Kind, state: str) -> str:
+def translate_state(kind: Kind, state: str) -> str:
     """Translate a state into the name that it has in the life cycle of this kind of right."""
-    if TABLES[kind] is TABLES[Kind.PATENT]:
+    if LIFE_CYCLE_TABLES[kind] is LIFE_CYCLE_TABLES[Kind.PATENT]:
         return _PATENT_STATES.get(state, state)
     state = _MARK_STATES.get(state, state)
     return _DESIGN_STATES.get(state, state) if kind is Kind.DESIGN else state

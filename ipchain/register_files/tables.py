@@ -14,21 +14,35 @@ from operator import itemgetter
 from typing import Final
 
 from ipchain.problems import ScenarioError, truncate
-from ipchain.register_files.cells import UNSAVED_FORMULA, is_blank, number_in, unescaped, yes_or_no
-from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, MAY_BE_DATES, Meaning, meaning_of, normalise_words
-from ipchain.register_files.dates import from_1904
-from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
-from ipchain.register_files.guessing import may_hold
-from ipchain.register_files.number_formats import as_shown
+from ipchain.register_files.cells import (
+    UNSAVED_FORMULA,
+    is_blank,
+    parse_right_number,
+    parse_yes_or_no,
+    unescape_entities,
+)
+from ipchain.register_files.columns import (
+    CONTEXT_DEPENDENT_NAMES,
+    DATE_FIELDS,
+    LIST_FIELDS,
+    POSSIBLE_DATE_FIELDS,
+    ColumnMeaning,
+    find_column_meaning,
+    normalise_words,
+)
+from ipchain.register_files.dates import convert_1904_serial
+from ipchain.register_files.delimited import MAX_TITLE_ROWS, Table, TableRow, read_table
+from ipchain.register_files.guessing import may_hold_field
+from ipchain.register_files.number_formats import apply_number_formats
 from ipchain.register_files.parties import PartyColumn, takes_first_name
-from ipchain.register_files.paths import alternatives
-from ipchain.register_files.publications import holds_codes
+from ipchain.register_files.paths import split_alternatives
+from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import (
-    AND,
     DAY_FIRST,
+    MAX_SAMPLE_VALUES,
+    MAX_TOTAL_CELLS,
     MONTH_FIRST,
-    MOST_CELLS,
-    MOST_VALUES,
+    VALUE_SEPARATOR,
     Fields,
     Hints,
     InvalidField,
@@ -36,14 +50,14 @@ from ipchain.register_files.records import (
     Sheet,
     UnreadableRegister,
 )
-from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead, is_ended, kind_of, state_of
+from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead_status, is_ended_state, parse_right_kind, parse_status
 from ipchain.rights.legal_profile import Kind
 from ipchain.suggestions import format_short_list
 
 _LEGACY_ENCODINGS: Final = ("gb18030", "windows-1251", "cp932", "cp949", "big5", "koi8-r", "mac-roman", "cp850")
 _NUMBER_FIELDS: Final = frozenset({"number", "registration_number", "number or words"})
-_GENERIC_NUMBER: Final = Meaning("number", 2)
-_GENERIC_COUNTRY: Final = Meaning("country", 1)
+_GENERIC_NUMBER: Final = ColumnMeaning("number", 2)
+_GENERIC_COUNTRY: Final = ColumnMeaning("country", 1)
 _MAX_COMPARED_OWNER_COLUMNS: Final = 20
 _SMALL_SAMPLE: Final = 20
 """This many pairs of values are too few to show that two columns differ."""
@@ -68,7 +82,7 @@ class NoHeader(UnreadableRegister):
     sheet: Sheet | None = None
 
 
-def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
+def read_delimited_sheet(name: str, raw: bytes, hints: Hints) -> Sheet:
     """Read delimited text. A large file must have its header and a record near the top. Raises UnreadableRegister."""
     if len(raw) > _TOP_BYTES:
         _check_top_has_record(name, raw, hints)
@@ -113,7 +127,7 @@ def _check_top_has_record(name: str, raw: bytes, hints: Hints) -> None:
     line_end = 0 if is_wide_encoding else max(raw.rfind(newline, 0, _TOP_BYTES) for newline in (b"\n", b"\r")) + 1
 
     try:
-        is_empty = not sheet_of_text(name, raw[: line_end or _TOP_BYTES], hints).rows
+        is_empty = not read_delimited_sheet(name, raw[: line_end or _TOP_BYTES], hints).rows
     except NoHeader:
         raise
     except UnreadableRegister:
@@ -122,7 +136,7 @@ def _check_top_has_record(name: str, raw: bytes, hints: Hints) -> None:
         raise NoHeader(f"{name} has no record in its first {_TOP_BYTES >> 10} KiB", "delete the empty rows")
 
 
-def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False) -> Sheet:
+def read_workbook_sheet(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False) -> Sheet:
     """Read a sheet of a workbook, which may use Excel's 1904 date system. Raises UnreadableRegister."""
     header_index = _find_header_index(rows, hints)
     if header_index is None:
@@ -138,7 +152,7 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_f
     sheet = _build_sheet(name, header, body, hints, {})
     if not hints.old_reading:
         # Whether a cell's number format applies depends on its field, so the sheet may have to be built twice.
-        displayed_rows, notes = as_shown(name, header, body, sheet.columns)
+        displayed_rows, notes = apply_number_formats(name, header, body, sheet.columns)
         if displayed_rows != body:
             sheet = _build_sheet(name, header, displayed_rows, hints, {})
         sheet.notes[:0] = notes
@@ -147,7 +161,9 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_f
         # Results hold only plain strings, so a `Formatted` cell must not reach them.
         row.fields = {field: str(text) for field, text in row.fields.items()}
         if counts_from_1904:
-            row.fields |= {field: from_1904(row.fields[field]) for field in MAY_BE_DATES if field in row.fields}
+            row.fields |= {
+                field: convert_1904_serial(row.fields[field]) for field in POSSIBLE_DATE_FIELDS if field in row.fields
+            }
     return sheet
 
 
@@ -161,7 +177,7 @@ def has_records(hints: Hints, rows: Sequence[TableRow]) -> bool:
 
 
 def _find_header_index(rows: Sequence[TableRow], hints: Hints) -> int | None:
-    top_rows = rows[: MOST_TITLE_ROWS + 1]
+    top_rows = rows[: MAX_TITLE_ROWS + 1]
     for is_header in _build_header_tests(hints):
         for index, row in enumerate(top_rows):
             if is_header(row.cells):
@@ -184,7 +200,7 @@ def _join_header_rows(upper: TableRow, lower: TableRow) -> TableRow:
         combined = f"{group} {below}"
         if below in {"", above}:
             headings.append(above)
-        elif meaning_of(combined) or meaning_of(group):
+        elif find_column_meaning(combined) or find_column_meaning(group):
             headings.append(combined)
         else:
             headings.append(below)
@@ -201,18 +217,18 @@ def _build_no_header_error(name: str, first_line: str, rows: Sequence[TableRow],
     message = f"{name}: no row names the columns of a register; it begins with '{truncate(first_line, 100)}'"
     error = NoHeader(message, f"{_suggest_mapping('number')}, or add a row of names if the table has none")
     if rows[1:]:
-        header_index = rows.index(max(rows[:MOST_TITLE_ROWS], key=lambda row: len(row.cells)))
+        header_index = rows.index(max(rows[:MAX_TITLE_ROWS], key=lambda row: len(row.cells)))
         with suppress(UnreadableRegister):
             error.sheet = _build_sheet(name, rows[header_index], rows[header_index + 1 : _SAMPLE_ROWS], hints, {})
     return error
 
 
-def _map_user_columns(hints: Hints) -> dict[str, Meaning]:
+def _map_user_columns(hints: Hints) -> dict[str, ColumnMeaning]:
     """Return the meanings that the user gave to columns, by normalised heading. Their negative ranks always win."""
     return {
-        normalise_words(name): Meaning(field, min(rank - 100, -1))
+        normalise_words(name): ColumnMeaning(field, min(rank - 100, -1))
         for field, column in hints.columns
-        for rank, name in ((0, column), *enumerate(alternatives(column)))
+        for rank, name in ((0, column), *enumerate(split_alternatives(column)))
     }
 
 
@@ -236,7 +252,7 @@ def _build_header_tests(hints: Hints) -> tuple[Callable[[Sequence[str]], bool], 
         if not hints.old_reading and any(re.search(r'\d{6}"?[,;]', cell[:200]) for cell in cells[:_MAX_COLUMNS]):
             return set()  # a record that was split at the wrong separator
         headings = (cell for cell in cells[:_MAX_COLUMNS] if len(cell) < 200)
-        meanings = (user_columns.get(normalise_words(heading)) or meaning_of(heading) for heading in headings)
+        meanings = (user_columns.get(normalise_words(heading)) or find_column_meaning(heading) for heading in headings)
         return {meaning.field for meaning in meanings if meaning}
 
     def has_number_and_known_field(cells: Sequence[str]) -> bool:
@@ -272,7 +288,7 @@ def _guess_legacy_encoding(name: str, raw: bytes, is_header: Callable[[Sequence[
         top = sample[:8192].decode(encoding, "replace").encode()
         with suppress(ScenarioError):
             header = read_table(top, name, is_header, allow_stray_quotes=True).header
-            return sum(not cell.isascii() and meaning_of(cell) is not None for cell in header.cells)
+            return sum(not cell.isascii() and find_column_meaning(cell) is not None for cell in header.cells)
         return 0
 
     best_encoding = max(("windows-1252", *_LEGACY_ENCODINGS), key=count_known_headings)
@@ -329,8 +345,8 @@ def _build_sheet(
     name: str, header: TableRow, rows: Sequence[TableRow], hints: Hints, row_errors: dict[int, InvalidField]
 ) -> Sheet:
     """Map the columns to fields, and convert the rows. `row_errors` holds errors found earlier, by row number."""
-    if len(header.cells) > _MAX_COLUMNS or len(header.cells) * len(rows) > MOST_CELLS:
-        message = f"{name} has more than {_MAX_COLUMNS:,} columns or {MOST_CELLS:,} cells"
+    if len(header.cells) > _MAX_COLUMNS or len(header.cells) * len(rows) > MAX_TOTAL_CELLS:
+        message = f"{name} has more than {_MAX_COLUMNS:,} columns or {MAX_TOTAL_CELLS:,} cells"
         raise UnreadableRegister(message, "export the columns that you need")
 
     columns = _Columns(name, header.cells, rows, hints)
@@ -345,7 +361,7 @@ def _build_sheet(
         distinct_texts = dict.fromkeys(row.cell(column) for row in sample)
         if "" in distinct_texts:
             sheet.gaps.add(heading)
-        sheet.values[heading] = [text[:200] for text in islice(filter(None, distinct_texts), MOST_VALUES)]
+        sheet.values[heading] = [text[:200] for text in islice(filter(None, distinct_texts), MAX_SAMPLE_VALUES)]
 
     if not hints.old_reading:
         sheet.repeating = columns.find_varying_headings(rows)
@@ -367,16 +383,16 @@ def _build_sheet(
 
 def _check_statuses_agree(status: str, other_statuses: Sequence[str]) -> None:
     """Raise InvalidField if a column such as `Live/Dead` says that the right has ended, and its status does not."""
-    dead_status = next(filter(is_dead, other_statuses), "")
+    dead_status = next(filter(is_dead_status, other_statuses), "")
     if not dead_status:
         return
-    state = state_of(status)
-    if state and not is_ended(state):
+    state = parse_status(status)
+    if state and not is_ended_state(state):
         remedy = _suggest_mapping("status")
         raise InvalidField("status", f"{status} / {dead_status}", "two columns give this field", remedy)
 
 
-def _is_generic_number(meaning: Meaning) -> bool:
+def _is_generic_number(meaning: ColumnMeaning) -> bool:
     """Return whether the column, such as `No.`, gives the right's number only if the table has no better one."""
     return meaning.field == "number" and meaning.rank >= _GENERIC_NUMBER.rank
 
@@ -389,7 +405,7 @@ def _is_total_or_remark(row: TableRow) -> bool:
     if _TOTAL_ROW.fullmatch(normalise_words(first[:80])):
         return True
     with suppress(InvalidField):
-        number_in(first)
+        parse_right_number(first)
         return False
     return not others and len(row.cells) == 1 and (" " in first or not any(map(str.isalnum, first)))
 
@@ -422,7 +438,7 @@ class _Columns:
         """The status column only says whether a right is in force."""
         self._class_by_flag_column: dict[int, int] = {}
         """For tables with one column per class: the class that a 1 in each column stands for."""
-        self._meanings: dict[int, Meaning] = {}
+        self._meanings: dict[int, ColumnMeaning] = {}
 
         self._map_by_heading(hints)
         self._design_column = self._find_design_column()
@@ -471,8 +487,8 @@ class _Columns:
         for column, heading in enumerate(self._header):
             if column in self._meanings or normalise_words(heading) in ignored:
                 continue
-            if holds_codes(heading, self._sample_values(column)):
-                self._meanings[column] = Meaning("publication", column)
+            if holds_kind_codes(heading, self._sample_values(column)):
+                self._meanings[column] = ColumnMeaning("publication", column)
 
     def _group_by_field(self, hints: Hints) -> dict[str, list[tuple[int, int]]]:
         """Return the (rank, column) pairs of each field. A publication number may also supply `publication`."""
@@ -484,8 +500,8 @@ class _Columns:
 
         for rank, column in by_field.get("number", ()):
             heading = self._header[column]
-            is_publication_number = meaning_of(heading) == meaning_of("publication number")
-            if is_publication_number and holds_codes(heading, self._sample_values(column)):
+            is_publication_number = find_column_meaning(heading) == find_column_meaning("publication number")
+            if is_publication_number and holds_kind_codes(heading, self._sample_values(column)):
                 by_field.setdefault("publication", [(rank, column)])
         return by_field
 
@@ -521,7 +537,7 @@ class _Columns:
         owner_columns = [
             column
             for column, meaning in self._meanings.items()
-            if meaning.field == "owner" and meaning == meaning_of(self._header[column])
+            if meaning.field == "owner" and meaning == find_column_meaning(self._header[column])
         ]
         for left, right in combinations(owner_columns[:_MAX_COMPARED_OWNER_COLUMNS], 2):
             best_meaning = min(self._meanings[column] for column in owner_columns)
@@ -578,20 +594,20 @@ class _Columns:
                 if cells[column] and (field == "words" or not is_blank(cells[column]))
             ]
             best_texts = list(dict.fromkeys(text for rank, text in candidates if rank == candidates[0][0]))
-            if len(best_texts) > 1 and field not in LISTS and is_strict:
+            if len(best_texts) > 1 and field not in LIST_FIELDS and is_strict:
                 raise InvalidField(
                     field, " / ".join(best_texts), "two columns give this field", _suggest_mapping(field)
                 )
             if field == "status" and is_strict and len(candidates) > 1:
                 _check_statuses_agree(best_texts[0], [text for _, text in candidates[1:]])
             if best_texts:
-                fields[field] = AND.join(best_texts) if field in LISTS else best_texts[0]
+                fields[field] = VALUE_SEPARATOR.join(best_texts) if field in LIST_FIELDS else best_texts[0]
 
         if "first_name" in fields and fields.get("owner", "") in (cells[column] for column in self._company_columns):
             del fields["first_name"]
         for field in ("words", "status"):
             if "&" in fields.get(field, ""):
-                fields[field] = unescaped(fields[field])
+                fields[field] = unescape_entities(fields[field])
         if match := _BOTH_NUMBERS.fullmatch(fields.get("number", "")):
             fields["registration_number"], fields["number"] = match.groups()
         if self._design_column is not None and cells[self._design_column]:
@@ -601,14 +617,14 @@ class _Columns:
 
         for field, reader in self._party_readers.items():
             if field in fields:
-                parties = [reader.read(text) for text in fields[field].split(AND)]
-                fields[field] = AND.join(name for names, _ in parties for name in names)
+                parties = [reader.read(text) for text in fields[field].split(VALUE_SEPARATOR)]
+                fields[field] = VALUE_SEPARATOR.join(name for names, _ in parties for name in names)
                 _, country = parties[0]
                 if field == "owner" and country:
                     fields.setdefault("country", country)
 
         if self._has_yes_no_status:
-            is_live = yes_or_no(fields.get("status", ""))
+            is_live = parse_yes_or_no(fields.get("status", ""))
             if is_live is not None:
                 fields["status"] = "live" if is_live else NOT_IN_FORCE
         if is_strict and UNSAVED_FORMULA in fields.values():
@@ -622,11 +638,11 @@ class _Columns:
     def _read_class_flags(self, flags: tuple[str, ...]) -> str:
         """Return the classes whose flag is set. Raise InvalidField for a flag that is neither yes nor no."""
         for text in set(flags).difference(self._parsed_flags):
-            self._parsed_flags[text] = False if is_blank(text) else yes_or_no(text)
+            self._parsed_flags[text] = False if is_blank(text) else parse_yes_or_no(text)
         values = list(map(self._parsed_flags.__getitem__, flags))
         if None in values:
             raise InvalidField("classes", flags[values.index(None)], "a class is either set or not", "write 1 or 0")
-        return AND.join(compress(self._flag_classes, values))
+        return VALUE_SEPARATOR.join(compress(self._flag_classes, values))
 
     def _map_by_heading(self, hints: Hints) -> None:
         user_columns = _map_user_columns(hints)
@@ -641,15 +657,15 @@ class _Columns:
                 self._meanings[column] = user_columns[key]
                 continue
 
-            meaning = meaning_of(heading)
+            meaning = find_column_meaning(heading)
             short_heading = heading[:200]
             if not hints.old_reading:  # `2nd Owner` becomes `Owner 2`
                 short_heading = re.sub(r"^(\d\d?)(?:st|nd|rd|th) (.*)", r"\2 \1", short_heading)
             match = _NUMBERED_HEADING.fullmatch(short_heading) if meaning is None else None
             if match:
                 heading_numbers[column] = int(match[2])
-                stem_meaning = meaning_of(match[1])
-                if stem_meaning and stem_meaning.field in LISTS:
+                stem_meaning = find_column_meaning(match[1])
+                if stem_meaning and stem_meaning.field in LIST_FIELDS:
                     meaning = stem_meaning
             if meaning and meaning.field not in user_fields and key not in ignored:
                 self._meanings[column] = meaning
@@ -661,7 +677,7 @@ class _Columns:
         class_columns = self._list_columns("classes")
         classes = {column: number for column, number in heading_numbers.items() if column in class_columns}
         values = {text for column in classes for text in self._sample_values(column)}
-        if len(classes) > 30 or (len(classes) > 1 and all(yes_or_no(text) is not None for text in values)):
+        if len(classes) > 30 or (len(classes) > 1 and all(parse_yes_or_no(text) is not None for text in values)):
             self._class_by_flag_column = classes
             for column in class_columns:
                 del self._meanings[column]
@@ -692,19 +708,19 @@ class _Columns:
         `Expired` is kept if there is a status column, because it may contradict the status.
         """
         for column, (field, rank) in [*self._meanings.items()]:
-            if field in DATES and rank >= 0 and not (field == "ended" and self._has_field("status")):
+            if field in DATE_FIELDS and rank >= 0 and not (field == "ended" and self._has_field("status")):
                 values = self._sample_values(column)
-                if any(map(yes_or_no, values)) and not may_hold(field, self._header[column], values):
+                if any(map(parse_yes_or_no, values)) and not may_hold_field(field, self._header[column], values):
                     del self._meanings[column]
 
     def _map_by_context(self, hints: Hints) -> None:
         """Resolve ambiguous headings, and infer the kind of right, the status and the office from the whole table."""
         ambiguities: dict[int, str] = {}
-        for column in self._list_columns(*BY_CONTEXT):
+        for column in self._list_columns(*CONTEXT_DEPENDENT_NAMES):
             ambiguities[column] = self._meanings.pop(column).field
         for column, ambiguity in sorted(ambiguities.items(), key=itemgetter(1)):
             if field := self._resolve_ambiguity(column, ambiguity, hints):
-                self._meanings[column] = Meaning(field, 9)
+                self._meanings[column] = ColumnMeaning(field, 9)
 
         number_columns = self._list_columns(*_NUMBER_FIELDS)
         number_headings = " ".join(normalise_words(self._header[column]) for column in number_columns)
@@ -718,12 +734,12 @@ class _Columns:
 
         for column, meaning in self._meanings.items():
             if "docket" in ambiguities.values() and meaning == _GENERIC_COUNTRY and not self._has_field("office"):
-                self._meanings[column] = Meaning("office", 9)  # a docket lists the country of each case
+                self._meanings[column] = ColumnMeaning("office", 9)  # a docket lists the country of each case
 
     def _note_renewal(self) -> None:
         """Warn if the expiry date comes from a column `Renewal date`, which might hold the last renewal instead."""
         expiry_columns = self._list_columns("expires")
-        if len(expiry_columns) == 1 and self._meanings[expiry_columns[0]] == meaning_of("renewal date"):
+        if len(expiry_columns) == 1 and self._meanings[expiry_columns[0]] == find_column_meaning("renewal date"):
             heading = truncate(self._header[expiry_columns[0]])
             self.notes.append(f"{self._name}: '{heading}' is read as the next renewal; if it is the last, 'ignore' it")
 
@@ -762,10 +778,10 @@ class _Columns:
         return similar_count * 10 < len(pairs)
 
     def _resolve_ambiguity(self, column: int, ambiguity: str, hints: Hints) -> str:
-        """Return the field of a column whose heading is a key of `BY_CONTEXT`; empty if it is to be ignored."""
+        """Return the field for a heading in `CONTEXT_DEPENDENT_NAMES`; empty if the column is to be ignored."""
         values = self._sample_values(column)
         if ambiguity == "kind or nothing":
-            kinds = set(filter(None, map(kind_of, values)))
+            kinds = set(filter(None, map(parse_right_kind, values)))
             # In a table of trade marks, `Design` means a figurative mark.
             is_mark_type = kinds == {Kind.DESIGN} and _MARK_WORDS.search(" ".join((*self._header, *values)))
             return "kind" if kinds and not is_mark_type and not self._has_field("kind") else ""
@@ -775,7 +791,7 @@ class _Columns:
             return "classes" if are_classes and not self._has_field("classes") else ""
 
         if ambiguity == "in force or nothing":
-            if self._has_field("status") or not values or any(yes_or_no(text) is None for text in values):
+            if self._has_field("status") or not values or any(parse_yes_or_no(text) is None for text in values):
                 return ""
             self._has_yes_no_status = True
             return "status"
@@ -819,14 +835,14 @@ class _Columns:
             if column in self._meanings or normalise_words(heading) in ignored:
                 continue
             values = self._sample_values(column)
-            if sum(bool(state_of(text)) for text in values) * 2 > len(values):
+            if sum(bool(parse_status(text)) for text in values) * 2 > len(values):
                 candidates.append(column)
 
         if len(candidates) > 1:
             headings = format_short_list(truncate(self._header[column]) for column in candidates)
             message = f"{self._name}: the status may be in {headings}"
             raise UnreadableRegister(message, _suggest_mapping("status", self._header[candidates[0]]))
-        self._meanings |= dict.fromkeys(candidates, Meaning("status", 9))
+        self._meanings |= dict.fromkeys(candidates, ColumnMeaning("status", 9))
 
     def _has_field(self, *fields: str) -> bool:
         return any(meaning.field in fields for meaning in self._meanings.values())

@@ -2,7 +2,7 @@
 
 The library never sees the user's file. It gets a rebuilt ZIP package with only the parts whose size was checked here.
 Each cell gets the value that Excel displays: a number has 15 digits, a formula its saved value, and a merged cell is
-repeated in each of its rows. Dates, times and numbers with a format are returned as `Formatted` strings.
+repeated in each of its rows. Dates, times and numbers with a format are returned as `FormattedCell` strings.
 """
 
 import io
@@ -17,9 +17,9 @@ from typing import TYPE_CHECKING, Final
 
 from ipchain.problems import truncate
 from ipchain.register_files.cells import UNSAVED_FORMULA
-from ipchain.register_files.delimited import MOST_TITLE_ROWS, TableRow
-from ipchain.register_files.number_formats import BUILT_IN, DATE, Formatted, is_for_numbers
-from ipchain.register_files.records import MOST_BYTES, MOST_CELLS, MOST_ROWS, UnreadableRegister
+from ipchain.register_files.delimited import MAX_TITLE_ROWS, TableRow
+from ipchain.register_files.number_formats import BUILT_IN_FORMATS, DATE_FORMAT, FormattedCell, is_number_format
+from ipchain.register_files.records import MAX_REGISTER_BYTES, MAX_TOTAL_CELLS, MAX_TOTAL_ROWS, UnreadableRegister
 from ipchain.register_files.safe_xml import parse_xml
 
 if TYPE_CHECKING:
@@ -95,7 +95,7 @@ class Workbook:
             message = f"{name} lacks a sheet that it names, or has more than {_MAX_SHEETS}"
             raise UnreadableRegister(message, _SAVE_AS_CSV)
         for kind, raw in self._shared_parts.items():
-            if len(raw) > MOST_BYTES // 3 or raw.count(b"<") > _MOST_TAGS[kind]:
+            if len(raw) > MAX_REGISTER_BYTES // 3 or raw.count(b"<") > _MOST_TAGS[kind]:
                 raise UnreadableRegister(f"{name} has too many texts or styles", _SAVE_AS_CSV)
 
         settings = [attributes for _, attributes in book_elements]
@@ -123,7 +123,7 @@ class Workbook:
             if top is not full_sheets[index] and has_records(rows_by_sheet[index])
         ]
         for index, top in enumerate(tops):
-            if index in to_read_in_full or len(rows_by_sheet[index]) > MOST_TITLE_ROWS:
+            if index in to_read_in_full or len(rows_by_sheet[index]) > MAX_TITLE_ROWS:
                 continue
             if _VALUE_END.search(full_sheets[index], len(top)):
                 message = f"{self._name} has cells far below the top of a sheet, and no record above them"
@@ -166,7 +166,7 @@ class Workbook:
 
     def _read_number_formats(self) -> dict[str, str]:
         """Return the format code of each style that formats numbers, by style index. An unknown code is empty."""
-        code_by_id = dict(BUILT_IN)
+        code_by_id = dict(BUILT_IN_FORMATS)
         style_format_ids = []
         open_tags = [""]
 
@@ -185,7 +185,7 @@ class Workbook:
         number_codes = {}
         for format_id in set(style_format_ids):
             code = code_by_id.get(format_id, "")
-            if is_for_numbers(code):
+            if is_number_format(code):
                 number_codes[format_id] = code
         return {
             str(index): number_codes[format_id]
@@ -199,7 +199,7 @@ class Workbook:
         import python_calamine  # noqa: PLC0415 - loaded only when a workbook is read
 
         max_cells = sum(map(self._estimate_max_cells, sheets))
-        self._check_size(max_cells > MOST_CELLS)
+        self._check_size(max_cells > MAX_TOTAL_CELLS)
         # The library aborts the process when memory runs out. Allocating about as much here raises MemoryError instead.
         bytes(64 * max_cells + 5 * sum(map(len, (*sheets, *self._shared_parts.values()))))
 
@@ -220,7 +220,7 @@ class Workbook:
         width = max(map(_parse_column_letters, set(_COLUMN.findall(sheet))), default=0)
         height = max(map(int, set(_ROW.findall(sheet))), default=0)
         if not width:  # cell references are optional
-            self._check_size(sheet.count(b"row>") > 2 * MOST_ROWS)
+            self._check_size(sheet.count(b"row>") > 2 * MAX_TOTAL_ROWS)
             rows = _ROW_END.split(sheet)
             width = max(row.count(b"<c") + row.count(b":c") for row in rows)
             height = len(rows)
@@ -292,14 +292,14 @@ class Workbook:
 
     def _attach_format(self, text: str) -> str:
         value, _, style = text.partition(_STYLE_SEPARATOR)
-        return Formatted(value, self._formats[style]) if style in self._formats else text
+        return FormattedCell(value, self._formats[style]) if style in self._formats else text
 
     def _read_rows(self, sheet: "CalamineSheet") -> list[TableRow]:
         if sheet.start is None or sheet.end is None:
             return []
         _, left = sheet.start
         bottom, _ = sheet.end
-        self._check_size(bottom >= MOST_ROWS or (bottom + 1) * sheet.width > MOST_CELLS)
+        self._check_size(bottom >= MAX_TOTAL_ROWS or (bottom + 1) * sheet.width > MAX_TOTAL_CELLS)
 
         grid = [list(map(_format_cell, row)) for row in sheet.iter_rows()]
         if self._formats:
@@ -311,7 +311,7 @@ class Workbook:
             for (first_row, column), (last_row, _) in sheet.merged_cell_ranges or ()
             if first_row < min(last_row, bottom) and 0 <= column - left < sheet.width
         ]
-        self._check_size(sum(last_row - first_row for first_row, last_row, _ in merged_ranges) > MOST_CELLS)
+        self._check_size(sum(last_row - first_row for first_row, last_row, _ in merged_ranges) > MAX_TOTAL_CELLS)
         for first_row, last_row, column in merged_ranges:
             for row in grid[first_row + 1 : last_row + 1]:
                 row[column] = grid[first_row][column]
@@ -327,7 +327,7 @@ class Workbook:
 
     def _check_size(self, is_too_large: bool) -> None:  # noqa: FBT001 - the condition is the only argument
         if is_too_large:
-            message = f"{self._name} has more than {MOST_ROWS:,} rows or {MOST_CELLS:,} cells"
+            message = f"{self._name} has more than {MAX_TOTAL_ROWS:,} rows or {MAX_TOTAL_CELLS:,} cells"
             raise UnreadableRegister(message, "take a part of the register")
 
 
@@ -340,7 +340,7 @@ def _format_cell(value: object) -> str:
         return str(value).upper()
     if isinstance(value, int | float):
         return f"{value:.15g}" if isinstance(value, float) else str(value)
-    return Formatted("0" if value == time() else str(value), DATE if isinstance(value, date) else "")
+    return FormattedCell("0" if value == time() else str(value), DATE_FORMAT if isinstance(value, date) else "")
 
 
 def _truncate_sheet(sheet: bytes, size_bytes: int) -> bytes:

@@ -50,7 +50,7 @@ NO_STATUS: Final = ("PRODUCTION", "PARALLEL-RUN")
 OPPOSITION_UNDECIDED: Final = "the patent has been granted"
 """The EPO keeps this status while an opposition is pending."""
 
-RAN_OUT: Final = re.compile("expiry|non renewal|nichtverlangerung")
+EXPIRY_GROUNDS: Final = re.compile("expiry|non renewal|nichtverlangerung")
 """Matches a ground of cancellation that means that the term expired."""
 
 STAGES: Final = {
@@ -58,7 +58,7 @@ STAGES: Final = {
 }  # fmt: skip
 """The stages of an active right in ST.27."""
 
-KINDS: Final = {
+KIND_SYNONYMS: Final = {
     **dict.fromkeys(
         ("patent for invention", "patent of addition", "utility", "plant", "plant patent", "reissue"), "patent"
     ),
@@ -94,7 +94,7 @@ SECURITY: Final = re.compile("security|mortgage|lien|pledge")
 RELEASE: Final = re.compile("release|terminat")
 """Match the conveyance text of a USPTO assignment that grants or releases a security interest."""
 
-SHOWN_ELSEWHERE: Final = re.compile(
+IGNORABLE_RECORDALS: Final = re.compile(
     "(?:design )?regist(?:ration|ered)|protection granted|eintragung|(?:complementary )?renewal.*|verlaengerung|"
     "second part fee paid|subsequent designation|widerspruch|senioritaet|umklassifizierung|berichtigung|correction|"
     "relative errors.*|representative.*|.* of (?:rep|designers)|change (?:of )?names?.*|proprietor change of name.*|"
@@ -104,7 +104,7 @@ SHOWN_ELSEWHERE: Final = re.compile(
 """Matches recordals whose effect already appears in the record itself, or that change nothing that we import."""
 
 
-class Habits(Struct, frozen=True):
+class OfficeConventions(Struct, frozen=True):
     """How an office's use of a standard differs from the norm.
 
     `party_types`: former owners are listed too. Each party has a type number, from 10 up; the highest owns the right.
@@ -119,9 +119,9 @@ class Habits(Struct, frozen=True):
     backdates: bool = False
 
 
-HABITS: Final = {
-    "US": Habits(party_types=True, legal_forms=True, other_classes=frozenset({"A", "B", "200"})),
-    **dict.fromkeys(("MY", "SG"), Habits(backdates=True)),
+OFFICE_CONVENTIONS: Final = {
+    "US": OfficeConventions(party_types=True, legal_forms=True, other_classes=frozenset({"A", "B", "200"})),
+    **dict.fromkeys(("MY", "SG"), OfficeConventions(backdates=True)),
 }
 ACTIVE_CLASS: Final = "6"
 CORRESPONDENT: Final = "70"

@@ -221,10 +221,10 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
     },
 }  # fmt: skip
 
-TABLE_OF: Final = dict.fromkeys(("applicant", "owner", "licensee", "assignor"), "party")
+PARTY_SCOPES: Final = dict.fromkeys(("applicant", "owner", "licensee", "assignor"), "party")
 """The scopes for parties, which all use the table `party`."""
 
-RECORDS: Final = {
+RECORD_ELEMENTS: Final = {
     "trademark": ("right", ""),
     "design": ("right", "design"),
     "designapplication": ("right", "design"),
@@ -238,7 +238,7 @@ RECORDS: Final = {
 }
 """The elements that hold a right, each with its scope and the kind of right that it implies, if any."""
 
-BESIDE: Final = {
+TRANSACTION_LEVEL_SCOPES: Final = {
     "applicant": "applicant", "applicantkey": "applicant", "holder": "owner", "markrecord": "recordal",
     "designrecord": "recordal",
 }  # fmt: skip
@@ -252,7 +252,7 @@ _LEGALLY_RELEVANT: Final = re.compile(
 )
 
 
-def word_of(name: str) -> str:
+def normalise_xml_name(name: str) -> str:
     """Normalise the name of an element or attribute: no namespace prefix, no punctuation, lower case."""
     return normalise_words(name.rpartition(":")[2]).replace(" ", "")
 
@@ -262,14 +262,14 @@ def is_container(word: str) -> bool:
     return _CONTAINER.fullmatch(word) is not None
 
 
-def bears_on_the_right(word: str) -> bool:
+def is_legally_relevant(word: str) -> bool:
     """Return whether an element of this name may say who owns a right, whether it is in force, or who may use it."""
     return _LEGALLY_RELEVANT.search(word) is not None
 
 
-def target_of(scope: str, path: tuple[str, ...]) -> tuple[str, int]:
+def find_path_target(scope: str, path: tuple[str, ...]) -> tuple[str, int]:
     """Return the field, `>scope`, `+` or `-` at this path, with its rank. The name is empty for an unknown path."""
-    table = _compile_scope(TABLE_OF.get(scope, scope))
+    table = _compile_scope(PARTY_SCOPES.get(scope, scope))
     wildcard_paths = (("**", *path[start:]) for start in range(len(path)))
     return next((table[key] for key in (path, *wildcard_paths) if key in table), ("", 0))
 
@@ -282,7 +282,7 @@ def _compile_scope(scope: str) -> dict[tuple[str, ...], tuple[str, int]]:
         if name == "**":
             return name
         prefix = "@" if name.startswith("@") else ""
-        return prefix + word_of(name)
+        return prefix + normalise_xml_name(name)
 
     return {
         tuple(filter(None, map(normalise_step, path.split("/")))): (target, rank)

@@ -10,16 +10,22 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.problems import truncate
-from ipchain.register_files.columns import BY_CONTEXT, meaning_of
+from ipchain.register_files.columns import CONTEXT_DEPENDENT_NAMES, find_column_meaning
 from ipchain.register_files.headings import XmlHeadings
-from ipchain.register_files.nested import INLINE, Tree, outline_of, records_in, sheet_of_nested
-from ipchain.register_files.parties import names_in
-from ipchain.register_files.paths import MOST_PLACES, PathReader, Place, Steps, fits
+from ipchain.register_files.nested import (
+    INLINE_ELEMENTS,
+    XmlTreeBuilder,
+    find_records_node,
+    read_nested_sheet,
+    read_outline,
+)
+from ipchain.register_files.parties import parse_party_names
+from ipchain.register_files.paths import MAX_PATH_NODES, PathNode, PathReader, Steps, path_matches
 from ipchain.register_files.records import (
-    AND,
     FIELDS,
-    MOST_RECORDS,
-    MOST_ROWS,
+    MAX_RECORDS,
+    MAX_TOTAL_ROWS,
+    VALUE_SEPARATOR,
     Fields,
     File,
     Hints,
@@ -28,18 +34,18 @@ from ipchain.register_files.records import (
     Sheet,
     UnreadableRegister,
 )
-from ipchain.register_files.safe_xml import DEEPEST, documents_in, parse_xml, too_deep
+from ipchain.register_files.safe_xml import MAX_NESTING_DEPTH, build_too_deep_error, parse_xml, split_xml_documents
 from ipchain.register_files.tables import NoHeader
 from ipchain.register_files.xml_paths import (
-    BESIDE,
-    RECORDS,
-    TABLE_OF,
-    bears_on_the_right,
+    PARTY_SCOPES,
+    RECORD_ELEMENTS,
+    TRANSACTION_LEVEL_SCOPES,
+    find_path_target,
     is_container,
-    target_of,
-    word_of,
+    is_legally_relevant,
+    normalise_xml_name,
 )
-from ipchain.register_files.xml_rows import Node, Notes, RowMaker, name_of
+from ipchain.register_files.xml_rows import Node, Notes, RowMaker, read_party_name
 
 _PLAIN_RECORDS: Final = {
     **dict.fromkeys(("mark", "marque", "marca", "marke", "record", "row"), ("right", "")),
@@ -62,7 +68,7 @@ _DISPLAYED_FIELDS: Final = {
     **dict.fromkeys(("name", "last_name", "legal_name", "key"), "owner"),
 }  # fmt: skip
 _ROW_FIELDS: Final = frozenset((*FIELDS, "state", "fee_due", "is_name"))
-_RIGHT_SCOPES: Final = frozenset(scope for scope, _ in RECORDS.values())
+_RIGHT_SCOPES: Final = frozenset(scope for scope, _ in RECORD_ELEMENTS.values())
 
 _GUESSED_RANK: Final = 20
 _MAX_LIST_LENGTH: Final = 10_000
@@ -72,15 +78,15 @@ _WORK_PER_RECORD: Final = 20_000
 """Limits on parsing, counted in tags, attributes and runs of 32 bytes: an initial budget, and more for each record."""
 
 
-def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list[NoHeader]) -> list[Sheet]:
+def read_xml_sheets(files: Sequence[File], hints: Hints, office: str, others: list[NoHeader]) -> list[Sheet]:
     """Read the records of all XML files, and add an error to `others` for each file that has none.
 
     Files that follow no standard are read like JSON, unless the element of a record, or of its number, is known.
     """
     if hints.records or not (hints.old_reading or any(_is_standard(raw) for _, raw in files)):
-        outline = outline_of(files, hints)
+        outline = read_outline(files, hints)
         if _needs_nested_reader(outline, hints):
-            return [sheet_of_nested(files, hints, outline)]
+            return [read_nested_sheet(files, hints, outline)]
 
     reader = XmlReader(hints, office)
     for name, raw in files:
@@ -91,20 +97,20 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
     return reader.sheets()
 
 
-def _needs_nested_reader(outline: Place, hints: Hints) -> bool:
+def _needs_nested_reader(outline: PathNode, hints: Hints) -> bool:
     """Return whether files with this outline are to be read like JSON (see `nested`) rather than by `XmlReader`."""
-    records = records_in(outline, hints)
+    records = find_records_node(outline, hints)
     known_records = [
         place
         for place in outline.below()[1:]
-        if word_of(place.steps[-1]) in RECORDS | _PLAIN_RECORDS
+        if normalise_xml_name(place.steps[-1]) in RECORD_ELEMENTS | _PLAIN_RECORDS
         and "tgroup" not in place.steps  # the rows of a table in running text
         and place.steps[-1] != "bibliographic-data"  # in ST.36, only a part of a record
     ]
     leaves = [child for name, child in records.children.items() if not name.startswith("@") and child.values]
     leaf_names = [leaf.steps[-1] for leaf in leaves]
     number_path = dict(hints.columns).get("number", "")
-    is_flat = any(fits(number_path, (name,)) or _guess_target(name, "")[0] == "number" for name in leaf_names)
+    is_flat = any(path_matches(number_path, (name,)) or _guess_target(name, "")[0] == "number" for name in leaf_names)
     has_status = any(_guess_target(name, "")[0] == "status" for name in leaf_names)
 
     if is_flat or (known_records and records.is_list and has_status):
@@ -115,7 +121,7 @@ def _needs_nested_reader(outline: Place, hints: Hints) -> bool:
 
     enclosing_lists = (place for place in outline.below() if place.is_list and records in place.below()[1:])
     has_owner = hints.owner or any(
-        word_of(name) in _PLAIN_LISTS or "owner" in _guess_target(name, "")[0] for name in records.children
+        normalise_xml_name(name) in _PLAIN_LISTS or "owner" in _guess_target(name, "")[0] for name in records.children
     )
     has_parent_path = any("../" in path for _, path in hints.columns)
     needs_outer_fields = has_parent_path or (is_flat and any(enclosing_lists) and not (has_owner or hints.columns))
@@ -174,7 +180,7 @@ class XmlReader:
     """Reads the XML files of one register into one sheet. `office` is the default for records that name none."""
 
     def __init__(self, hints: Hints, office: str = "") -> None:
-        self._user_fields = {word_of(name): field for field, name in hints.columns}
+        self._user_fields = {normalise_xml_name(name): field for field, name in hints.columns}
         self._hints = hints
         self._is_old_reading = hints.old_reading
         self._known_paths: set[Steps] = set()
@@ -182,9 +188,9 @@ class XmlReader:
         user_columns = () if self._is_old_reading else hints.columns
         self._user_paths = PathReader(user_columns, self._paths_in_parts, hints.owner_separator)
         self._user_path_steps = {
-            word_of(step) for _, path in hints.columns for step in re.findall(r"([\w-]+)[/.\[]", path)
+            normalise_xml_name(step) for _, path in hints.columns for step in re.findall(r"([\w-]+)[/.\[]", path)
         }
-        self._tree = Tree("")
+        self._tree = XmlTreeBuilder("")
         self._wants_tree = not self._is_old_reading
         """Each record is also built as a tree for the user's paths, unless its standard settles everything."""
 
@@ -197,7 +203,7 @@ class XmlReader:
         self._plain_records = dict(_PLAIN_RECORDS)
         self._guessed_record_word = ""
         """The first unknown element of the file that contains a number."""
-        self._skip_rules = [_PathRule("-", "") for _ in range(DEEPEST + 1)]
+        self._skip_rules = [_PathRule("-", "") for _ in range(MAX_NESTING_DEPTH + 1)]
 
         # The parser's position
         self._file = ""
@@ -252,8 +258,8 @@ class XmlReader:
 
         self._guessed_record_word = ""
         self._transaction_nodes = []
-        self._tree = Tree(self._file)
-        for document, lines_above in documents_in(raw):
+        self._tree = XmlTreeBuilder(self._file)
+        for document, lines_above in split_xml_documents(raw):
             self._rule_stack[:] = [root]
             self._headings = XmlHeadings()
             parse_xml(
@@ -328,8 +334,8 @@ class XmlReader:
     def _read_attributes(self, rule: _PathRule, attributes: dict[str, str]) -> None:
         for name, value in attributes.items():
             if name not in rule.attributes:
-                word = word_of(name)
-                field = target_of(rule.scope, (*rule.path, f"@{word}"))[0]
+                word = normalise_xml_name(name)
+                field = find_path_target(rule.scope, (*rule.path, f"@{word}"))[0]
                 is_language = not field and word in {"lang", "languagecode"}
                 rule.attributes[name] = "language" if is_language else field
                 if field or (rule.scope not in _RIGHT_SCOPES and not rule.is_guessed):
@@ -395,7 +401,7 @@ class XmlReader:
         if field in {"owner", "name"} and not self._is_old_reading:
             separator = self._hints.owner_separator if rule.scope in {"owner", "applicant", *_RIGHT_SCOPES} else ""
             if separator or (rule.is_guessed and (field == "owner" or rule.opens)):
-                text = names_in(text, separator)
+                text = parse_party_names(text, separator)
 
         if field not in fields or rank < ranks[field]:
             fields[field], ranks[field] = text, rank
@@ -403,11 +409,11 @@ class XmlReader:
             if len(fields[field]) > _MAX_LIST_LENGTH:
                 self._open_nodes[0].fault = InvalidField(field, fields[field], "the list is too long", "shorten it")
             else:
-                fields[field] += f"{AND if field in _LIST_FIELDS else ' '}{text}"
+                fields[field] += f"{VALUE_SEPARATOR if field in _LIST_FIELDS else ' '}{text}"
         elif rank > ranks[field] or text == fields[field]:
             return
         elif field == "owner" and not self._is_old_reading and len(fields[field]) < _MAX_LIST_LENGTH:
-            fields[field] += AND + text
+            fields[field] += VALUE_SEPARATOR + text
         elif field == "name" and rule.is_guessed:
             remedy = f"name the place of the owners, such as 'columns: {{owner: {'/'.join(rule.steps)}}}'"
             node.fault = InvalidField("owner", f"{fields[field]} / {text}", "one party has two names", remedy)
@@ -429,7 +435,7 @@ class XmlReader:
                 location = f"{self._file}, record {self._record_count + 1}"
                 message = f"{location} has more than {_MAX_NESTED_SCOPES:,} parties and classes"
                 raise UnreadableRegister(message, "export the register again")
-        elif node.scope in BESIDE.values():
+        elif node.scope in TRANSACTION_LEVEL_SCOPES.values():
             self._transaction_nodes.append(node)
         else:
             designs = node.of("right") if node.word == "designapplication" else []
@@ -444,7 +450,7 @@ class XmlReader:
         fields = right.fields
         rows = self._sheet.rows
 
-        _, kind = RECORDS.get(right.word) or self._plain_records[right.word]
+        _, kind = RECORD_ELEMENTS.get(right.word) or self._plain_records[right.word]
         if kind:
             fields.setdefault("kind", kind)
         if "design" in fields:
@@ -472,8 +478,8 @@ class XmlReader:
 
         self._numbered_count += "number" in fields or "registration_number" in fields
         self._part_count += len(parts)
-        if len(rows) > MOST_RECORDS or self._part_count > MOST_ROWS:
-            message = f"{self._file} has more than {MOST_RECORDS:,} records, or {MOST_ROWS:,} parties and classes"
+        if len(rows) > MAX_RECORDS or self._part_count > MAX_TOTAL_ROWS:
+            message = f"{self._file} has more than {MAX_RECORDS:,} records, or {MAX_TOTAL_ROWS:,} parties and classes"
             raise UnreadableRegister(message, "take a part of it")
 
     def _note_doubts(self) -> None:
@@ -490,7 +496,7 @@ class XmlReader:
 
         parties = [node for node in self._transaction_nodes if node.scope != "recordal"]
         for party in parties:
-            if name_of(party, habits) and "key" in party.fields:
+            if read_party_name(party, habits) and "key" in party.fields:
                 self._parties[party.fields["key"]] = party
         if only_row and not any("owner" in part for part in only_row.more):
             only_row.more = (*self._maker.owners(parties, habits), *only_row.more)
@@ -500,7 +506,7 @@ class XmlReader:
         default_number = only_row.fields.get("number", "") if only_row else ""
         for node in self._transaction_nodes:
             if node.scope == "recordal":
-                for number in (node.fields.get("of") or default_number).split(AND):
+                for number in (node.fields.get("of") or default_number).split(VALUE_SEPARATOR):
                     self._recordals.setdefault(number, []).append(node)
 
         self._transaction_nodes = []
@@ -537,14 +543,14 @@ class XmlReader:
     def _add_rule(self, parent: _PathRule, tag: str) -> _PathRule:
         """Work out and cache the rule for a path that is seen for the first time."""
         self._rule_count += 1
-        if len(self._rule_stack) > DEEPEST:
-            raise too_deep(self._file)
-        if self._rule_count > MOST_PLACES:
+        if len(self._rule_stack) > MAX_NESTING_DEPTH:
+            raise build_too_deep_error(self._file)
+        if self._rule_count > MAX_PATH_NODES:
             raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
 
         name = tag.rpartition(":")[2]
         build_rule = self._build_rule_in_record if parent.scope else self._build_rule_outside_records
-        rule = build_rule(parent, name, word_of(tag))
+        rule = build_rule(parent, name, normalise_xml_name(tag))
         parent.children[tag] = rule
 
         self._sheet.is_standard |= rule.scope in _RIGHT_SCOPES and not rule.is_guessed
@@ -552,7 +558,7 @@ class XmlReader:
             rule.steps = (*parent.steps, name)
         if rule.field or (rule.scope not in _RIGHT_SCOPES and not rule.is_guessed):
             self._known_paths.add(rule.steps)
-        if rule.steps and rule.scope in {*TABLE_OF, "priority", "basic", "recordal"}:
+        if rule.steps and rule.scope in {*PARTY_SCOPES, "priority", "basic", "recordal"}:
             self._paths_in_parts.add(rule.steps)
         self._list_as_column(parent, rule, name)
         return rule
@@ -560,10 +566,10 @@ class XmlReader:
     def _list_as_column(self, parent: _PathRule, rule: _PathRule, name: str) -> None:
         """Add the element to the sheet's used or unused columns."""
         field = _DISPLAYED_FIELDS.get(rule.field, rule.field)
-        if rule.scope in TABLE_OF and rule.scope not in {"owner", "applicant"}:
+        if rule.scope in PARTY_SCOPES and rule.scope not in {"owner", "applicant"}:
             field = rule.scope if field == "owner" else ""
 
-        is_of_right = rule.scope not in {*TABLE_OF, "recordal", "classes"}
+        is_of_right = rule.scope not in {*PARTY_SCOPES, "recordal", "classes"}
         if field in FIELDS:
             opener = next(ancestor for ancestor in reversed((*self._rule_stack, rule)) if ancestor.opens)
             column = name if is_of_right or opener is rule else f"{opener.word}/{name}"
@@ -580,18 +586,20 @@ class XmlReader:
         rule = _PathRule(parent.scope, word, parent.path if is_wrapper else path, is_guessed=parent.is_guessed)
         steps = (*parent.steps, name)
         is_skipped = parent.scope == "-"
-        if is_skipped or any(word == word_of(ignored) or fits(ignored, steps) for ignored in self._hints.ignore):
+        if is_skipped or any(
+            word == normalise_xml_name(ignored) or path_matches(ignored, steps) for ignored in self._hints.ignore
+        ):
             return self._get_skip_rule(parent, path)
 
         is_text = parent.field == "words" and parent.word != "indicationproduct"
         is_text &= parent.word not in self._user_path_steps or self._is_old_reading
-        if parent.is_inline or parent.rank < 0 or is_text or (parent.field and word in INLINE):
+        if parent.is_inline or parent.rank < 0 or is_text or (parent.field and word in INLINE_ELEMENTS):
             rule.is_inline = True
             return rule
 
-        target, rule.rank = target_of(parent.scope, path)
-        is_of_right = parent.scope not in {*TABLE_OF, "priority", "basic", "recordal"}
-        if is_of_right and any(fits(user_path, steps) for _, _, user_path in self._user_paths.paths):
+        target, rule.rank = find_path_target(parent.scope, path)
+        is_of_right = parent.scope not in {*PARTY_SCOPES, "priority", "basic", "recordal"}
+        if is_of_right and any(path_matches(user_path, steps) for _, _, user_path in self._user_paths.paths):
             return rule
         if is_of_right and self._is_old_reading and word in self._user_fields:
             target, rule.rank = self._user_fields[word], -1
@@ -605,7 +613,7 @@ class XmlReader:
         rule.field = target.removeprefix("+")
         # A recordal's kind decides whether it is understood, so unknown elements deeper inside it raise no doubt.
         is_unknown = not target and not is_wrapper and (parent.scope != "recordal" or len(path) == 1)
-        rule.doubt = parent.doubt or (name if is_unknown and bears_on_the_right(word) else "")
+        rule.doubt = parent.doubt or (name if is_unknown and is_legally_relevant(word) else "")
         return rule
 
     def _get_skip_rule(self, parent: _PathRule, path: tuple[str, ...]) -> _PathRule:
@@ -613,8 +621,8 @@ class XmlReader:
         return self._skip_rules[len(self._rule_stack)] if parent.scope == "-" else _PathRule("-", path[-1], path)
 
     def _build_rule_outside_records(self, parent: _PathRule, name: str, word: str) -> _PathRule:
-        if word in RECORDS:
-            scope = RECORDS[word][0]
+        if word in RECORD_ELEMENTS:
+            scope = RECORD_ELEMENTS[word][0]
             is_standard = scope != "right" or parent.word in _STANDARD_PARENTS or not parent.is_guessed
             return _build_opening_rule(scope, word, is_guessed=not is_standard)
         is_text = not self._is_old_reading and any(
@@ -622,19 +630,19 @@ class XmlReader:
         )
         if word in self._plain_records and not is_text and (parent.is_guessed or word == "patent"):
             return _build_opening_rule("right", word, is_guessed=True)
-        if word in BESIDE:
-            return _build_opening_rule(BESIDE[word], word, is_guessed=False)
+        if word in TRANSACTION_LEVEL_SCOPES:
+            return _build_opening_rule(TRANSACTION_LEVEL_SCOPES[word], word, is_guessed=False)
         if parent.is_guessed and (self._user_fields.get(word) or _guess_target(name, word)[0]) == "number":
             self._guessed_record_word = self._guessed_record_word or parent.word
         rule = _PathRule("", word, is_guessed=parent.is_guessed)
-        rule.doubt = parent.doubt or (name if parent.word == "transactiondata" and bears_on_the_right(word) else "")
+        rule.doubt = parent.doubt or (name if parent.word == "transactiondata" and is_legally_relevant(word) else "")
         return rule
 
 
 def _build_opening_rule(scope: str, word: str, *, is_guessed: bool) -> _PathRule:
     rule = _PathRule(scope, word, is_guessed=is_guessed)
     rule.opens = True
-    rule.field, rule.rank = target_of(scope, ())
+    rule.field, rule.rank = find_path_target(scope, ())
     return rule
 
 
@@ -642,8 +650,8 @@ def _guess_target(name: str, word: str) -> tuple[str, int]:
     """Guess an element's field from its name, as for a column. The guess ranks after the paths of the standards."""
     if word in _PLAIN_SCOPES:
         return f">{_PLAIN_SCOPES[word]}", 0
-    meaning = meaning_of(name)
-    if meaning is None or meaning.field in BY_CONTEXT:
+    meaning = find_column_meaning(name)
+    if meaning is None or meaning.field in CONTEXT_DEPENDENT_NAMES:
         return "", 0
     return meaning.field, meaning.rank + _GUESSED_RANK
 

@@ -15,15 +15,15 @@ from msgspec import Struct
 from ipchain.problems import truncate
 from ipchain.register_files import xml_codes as codes
 from ipchain.register_files.columns import normalise_words
-from ipchain.register_files.records import AND, Fields, InvalidField
-from ipchain.register_files.statuses import state_of
+from ipchain.register_files.records import VALUE_SEPARATOR, Fields, InvalidField
+from ipchain.register_files.statuses import parse_status
 from ipchain.suggestions import format_short_list
 
 _normalise: Final = lru_cache(maxsize=1024)(normalise_words)
 _SPELLINGS: Final = ("original", "docdba", "docdb")
 _NAME_PARTS: Final = ("first_name", "middle_name", "last_name", "second_last_name")
-_NO_HABITS: Final = codes.Habits()
-_OFFICE_CODES: Final = re.compile(rf"[A-Z]{{2}}(?:[ ,;{AND}]+[A-Z]{{2}})*")
+_NO_HABITS: Final = codes.OfficeConventions()
+_OFFICE_CODES: Final = re.compile(rf"[A-Z]{{2}}(?:[ ,;{VALUE_SEPARATOR}]+[A-Z]{{2}})*")
 _MAX_NOTES: Final = 30
 _MAX_INTERESTS: Final = 200
 
@@ -93,9 +93,9 @@ class RowMaker:
         self._notes = notes
         self._is_old_reading = old_reading
 
-    def habits(self, fields: Fields) -> codes.Habits:
+    def habits(self, fields: Fields) -> codes.OfficeConventions:
         """Return the conventions of the record's office."""
-        return codes.HABITS.get(fields.get("office", self._office), _NO_HABITS)
+        return codes.OFFICE_CONVENTIONS.get(fields.get("office", self._office), _NO_HABITS)
 
     def parts(self, right: Node) -> list[Fields]:
         """Complete the fields of a right, and return its parties, classes, licences and claims."""
@@ -114,7 +114,7 @@ class RowMaker:
         if recordals and "state_code" in recordals[0].fields:
             recordals = self._apply_events(right, recordals)
         if "kind" in fields:
-            fields["kind"] = codes.KINDS.get(_normalise(fields["kind"]), fields["kind"])
+            fields["kind"] = codes.KIND_SYNONYMS.get(_normalise(fields["kind"]), fields["kind"])
         self._derive_state(right, recordals)
 
         parts = self.owners(right.of("owner", "applicant"), habits)
@@ -143,7 +143,7 @@ class RowMaker:
                 _normalise(recordal.fields.get(key, "")) for recordal in recordals for key in ("what", "ground")
             )
             # Dates are compared as text, in which "9" is later than any date.
-            has_expired = codes.RAN_OUT.search(grounds) or fields.get("expires", "9") <= fields.get("ended", "")
+            has_expired = codes.EXPIRY_GROUNDS.search(grounds) or fields.get("expires", "9") <= fields.get("ended", "")
             if not is_granted:
                 state = "withdrawn"
             elif has_expired:
@@ -157,7 +157,7 @@ class RowMaker:
             fields["state"] = state
 
         if "ended" in fields or "status_date" in fields:
-            state = state or state_of(status)
+            state = state or parse_status(status)
             if state == "expired" and "expires" in fields:
                 fields.pop("ended", None)
             elif state in {"withdrawn", "refused", "cancelled", "surrendered"} and "status_date" in fields:
@@ -204,7 +204,7 @@ class RowMaker:
 
     # ---- owners -------------------------------------------------------------------------------------
 
-    def owners(self, parties: Sequence[Node], habits: codes.Habits) -> list[Fields]:
+    def owners(self, parties: Sequence[Node], habits: codes.OfficeConventions) -> list[Fields]:
         """Return the fields of each owner or applicant. A party without a name keeps its `key`, for a later lookup."""
         if len(parties) > 1:
             spellings = _SPELLINGS[:1] if self._is_old_reading else _SPELLINGS
@@ -213,7 +213,7 @@ class RowMaker:
         parts = []
         for party in parties:
             details = party.fields
-            name = name_of(party, habits)
+            name = read_party_name(party, habits)
             rank = details.get("party_type", "")
             if not rank and habits.party_types and len(details.get("sequence", "")) == 2:
                 rank = details["sequence"]
@@ -242,7 +242,7 @@ class RowMaker:
 
     # ---- licences and pledges -----------------------------------------------------------------------
 
-    def interests(self, recordals: Sequence[Node], habits: codes.Habits) -> list[Fields]:
+    def interests(self, recordals: Sequence[Node], habits: codes.OfficeConventions) -> list[Fields]:
         """Return the licences and pledges that these recordals leave in force, then the latest transferees."""
         in_force: list[Fields] = []
         transferees: Sequence[Node] = ()
@@ -272,16 +272,16 @@ class RowMaker:
                 self._apply_licence({**details, **licence.fields}, licence.of("licensee"), in_force, habits)
             if details.get("event", "").startswith("S") and not licences:
                 self._notes.doubt(f"event {truncate(details['event'])}, which names no licensee")
-        return [*in_force, *({"transferee": name_of(party, habits)} for party in transferees)]
+        return [*in_force, *({"transferee": read_party_name(party, habits)} for party in transferees)]
 
-    def _apply_security(self, recordal: Node, in_force: list[Fields], habits: codes.Habits) -> None:
+    def _apply_security(self, recordal: Node, in_force: list[Fields], habits: codes.OfficeConventions) -> None:
         """Add the pledges that a USPTO assignment grants to `in_force`, or remove those that it releases."""
         details = recordal.fields
         if not codes.RELEASE.search(_normalise(details["what"])):
-            pledgees = (name_of(party, habits) for party in recordal.of("owner"))
+            pledgees = (read_party_name(party, habits) for party in recordal.of("owner"))
             in_force += ({"pledgee": name, "pledge_date": details.get("day", "")} for name in pledgees)
             return
-        releasing_parties = {normalise_words(name_of(party, habits)) for party in recordal.of("assignor")}
+        releasing_parties = {normalise_words(read_party_name(party, habits)) for party in recordal.of("assignor")}
         remaining = [
             interest for interest in in_force if normalise_words(interest.get("pledgee", "")) not in releasing_parties
         ]
@@ -290,12 +290,12 @@ class RowMaker:
         in_force[:] = remaining
 
     def _apply_licence(
-        self, details: Fields, licensees: Sequence[Node], in_force: list[Fields], habits: codes.Habits
+        self, details: Fields, licensees: Sequence[Node], in_force: list[Fields], habits: codes.OfficeConventions
     ) -> None:
         """Update `in_force` with a recordal that grants, amends or ends a licence or pledge."""
-        names_or_keys = (name_of(party, habits) or party.fields.get("key") for party in licensees)
-        # The trailing `AND` prevents a name with a semicolon from being split later.
-        names = "".join(f"{name}{AND}" for name in names_or_keys if name)
+        names_or_keys = (read_party_name(party, habits) or party.fields.get("key") for party in licensees)
+        # The trailing `VALUE_SEPARATOR` prevents a name with a semicolon from being split later.
+        names = "".join(f"{name}{VALUE_SEPARATOR}" for name in names_or_keys if name)
         event = _normalise(details.get("licence_event", ""))
         status = _normalise(details.get("licence_status", "valid"))
         code = _normalise(details.get("event", ""))
@@ -359,7 +359,7 @@ class RowMaker:
 
     # ---- priorities ---------------------------------------------------------------------------------
 
-    def _list_priorities(self, right: Node, habits: codes.Habits) -> Iterator[Fields]:
+    def _list_priorities(self, right: Node, habits: codes.OfficeConventions) -> Iterator[Fields]:
         """Yield the priority claims that cover the whole right and have not failed."""
         fields = right.fields
         claims = right.of("priority")
@@ -373,7 +373,7 @@ class RowMaker:
             yield {"priority_date": fields["registered"]}
 
 
-def name_of(party: Node, habits: codes.Habits) -> str:
+def read_party_name(party: Node, habits: codes.OfficeConventions) -> str:
     """Return a party's name; empty if it has none, or only a key. This also normalises the party's `key` in place."""
     details = party.fields
     if party.word == "partyidentifier":
@@ -386,18 +386,20 @@ def name_of(party: Node, habits: codes.Habits) -> str:
     return details.get("legal_name", "")
 
 
-def _deduplicate_parties(parties: Sequence[Node], habits: codes.Habits, spellings: Sequence[str]) -> list[Node]:
+def _deduplicate_parties(
+    parties: Sequence[Node], habits: codes.OfficeConventions, spellings: Sequence[str]
+) -> list[Node]:
     """Drop key-only references to parties that are also named, and all but the preferred spelling of the names.
 
     The EPO repeats each party in its own spellings. `spellings` lists them in order of preference.
     """
-    named_keys = {party.fields.get("key") for party in parties if name_of(party, habits)} - {None}
+    named_keys = {party.fields.get("key") for party in parties if read_party_name(party, habits)} - {None}
     used_spellings = {party.fields.get("spelling") for party in parties}
     preferred = next((spelling for spelling in spellings if spelling in used_spellings), "")
 
     distinct_parties = []
     for party in parties:
-        if not name_of(party, habits) and party.fields.get("key") in named_keys:
+        if not read_party_name(party, habits) and party.fields.get("key") in named_keys:
             continue
         if not preferred or party.fields.get("spelling", preferred) == preferred:
             distinct_parties.append(party)
@@ -429,13 +431,13 @@ def _flatten_st36(right: Node) -> None:
             right.fields["changed"] = publication["day"]
 
 
-def _collect_classes(nodes: Sequence[Node], habits: codes.Habits) -> list[Fields]:
+def _collect_classes(nodes: Sequence[Node], habits: codes.OfficeConventions) -> list[Fields]:
     """Collect the Nice classes into one part. If the record marks some as active, take only those."""
     entries = list(_find_nice_classes(nodes))
     active_entries = [entry for entry in entries if entry.get("class_status") == codes.ACTIVE_CLASS]
-    numbers = (number for entry in active_entries or entries for number in entry["classes"].split(AND))
+    numbers = (number for entry in active_entries or entries for number in entry["classes"].split(VALUE_SEPARATOR))
     nice_classes = dict.fromkeys(number for number in numbers if number not in habits.other_classes)
-    return [{"classes": AND.join(nice_classes)}] if nice_classes else []
+    return [{"classes": VALUE_SEPARATOR.join(nice_classes)}] if nice_classes else []
 
 
 def _find_nice_classes(nodes: Sequence[Node]) -> Iterator[Fields]:
@@ -458,7 +460,7 @@ def _is_true(fields: Fields, name: str) -> bool:
 
 def _is_known(recordal: Node) -> bool:
     kind = _normalise(recordal.fields.get("what", ""))
-    return not kind or bool(codes.SHOWN_ELSEWHERE.fullmatch(kind))
+    return not kind or bool(codes.IGNORABLE_RECORDALS.fullmatch(kind))
 
 
 def _is_security(recordal: Node) -> bool:

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
 from ipchain.answers.model import RegisterState
-from ipchain.report.markdown import ENDED
-from ipchain.report.summary import CheckWord, Summary, VerdictWord, shows_a_break
-from ipchain.scenario.sections.expectations import is_needed
+from ipchain.report.markdown import EARLY_END_MESSAGES
+from ipchain.report.summary import CheckWord, Summary, VerdictWord, shows_violation
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.sentence import Section
 
 _say: Final = Section("terminal")
@@ -35,7 +35,7 @@ class CheckResult(NamedTuple):
 def find_run_alerts(summary: Summary, strict_flag: str = "--strict") -> list[Alert]:
     """Return the alerts of one run. `strict_flag` is the caller's name for the strict mode."""
     checks = [
-        CheckResult(check.id, check.kind, check.verdict, is_needed(check.severity, strict=summary.strict))
+        CheckResult(check.id, check.kind, check.verdict, decides_verdict(check.severity, strict=summary.strict))
         for check in summary.checks
         if not check.is_idle
     ]
@@ -43,7 +43,7 @@ def find_run_alerts(summary: Summary, strict_flag: str = "--strict") -> list[Ale
     alerts = list(warn_of_unexpected_failure(register, summary.verdict, checks, strict_flag))
 
     if summary.verdict != "holds" or summary.ended != "completed":
-        alerts += explain_untested(checks, ENDED.get(summary.ended, ""))
+        alerts += explain_untested(checks, EARLY_END_MESSAGES.get(summary.ended, ""))
     return alerts
 
 
@@ -73,7 +73,7 @@ def explain_untested(checks: Sequence[CheckResult], reason: str = "") -> Iterato
 
 def _is_expected(register: RegisterState, checks: Sequence[CheckResult]) -> bool:
     """Return whether a `violates` check saw the failure. Expecting another violation does not excuse a split."""
-    violations = [check for check in checks if shows_a_break(check.kind, check.verdict)]
+    violations = [check for check in checks if shows_violation(check.kind, check.verdict)]
     if register == "split" and any(check.id == "same-ledger" and check.kind != "violates" for check in violations):
         return False
     return any(check.kind == "violates" for check in violations)

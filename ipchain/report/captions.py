@@ -2,8 +2,8 @@
 
 from functools import partial
 
-from ipchain.report.data.localized import authors_text
-from ipchain.scenario.completing.captions import fault_caption, step_caption
+from ipchain.report.data.localized import wrap_author_text
+from ipchain.scenario.completing.captions import format_fault_caption, format_step_caption
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Fault
@@ -13,17 +13,17 @@ from ipchain.sentences.localized import LocalizedText
 
 def caption_step(step: Step, scenario: Scenario, names: RunNames) -> LocalizedText:
     """Return the caption of a step."""
-    generated = names.written(partial(step_caption, step.verb, step.act, readers=step.readers))
+    generated = names.written(partial(format_step_caption, step.verb, step.act, readers=step.readers))
     return _choose(generated, step.say, scenario)
 
 
 def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:
     """Return the caption of a fault."""
-    return _choose(names.written(partial(fault_caption, fault)), fault.say, scenario)
+    return _choose(names.written(partial(format_fault_caption, fault)), fault.say, scenario)
 
 
 def _choose(generated: LocalizedText, authored: str, scenario: Scenario) -> LocalizedText:
     """Prefer the author's caption, unless a switch is off: it might then describe something that does not happen."""
     if generated.en == authored or scenario.switched_off:
         return generated
-    return authors_text(authored)
+    return wrap_author_text(authored)

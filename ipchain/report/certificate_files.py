@@ -14,13 +14,13 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.errors import ComputerError, UsageError, require_linux
-from ipchain.experiment.certificates import certificates_of
+from ipchain.experiment.certificates import export_certificates
 from ipchain.interop import certificate_file, consortium_keys
-from ipchain.interop.certificate_file import CertificateFile, certificate_text
-from ipchain.interop.consortium_keys import ConsortiumKeys, keys_text
+from ipchain.interop.certificate_file import CertificateFile, format_certificate
+from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file
 from ipchain.report.comparison.folder import is_comparison
 from ipchain.report.run_folder import read_scenario, read_summary
-from ipchain.report.verification import Verification, bytes_of, verify_certificate
+from ipchain.report.verification import Verification, read_limited_bytes, verify_certificate
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 
@@ -53,7 +53,7 @@ def write_certificates(
 
     scenario = source if isinstance(source, Scenario) else _load_scenario(source)
     certificates = []
-    for issued in certificates_of(scenario, right, office, goods):
+    for issued in export_certificates(scenario, right, office, goods):
         path = out / _build_file_name(scenario.name, issued.ledger, issued.name, goods, suffix=certificate_file.SUFFIX)
         keys_path = out / _build_file_name(scenario.name, issued.ledger, suffix=consortium_keys.SUFFIX)
         certificates.append((path, issued.file, keys_path, issued.keys))
@@ -82,12 +82,12 @@ def _request_certificate(
     require_linux("a certificate from a running office")
     import asyncio  # noqa: PLC0415 - only real offices need these
 
-    from ipchain.node.certifying import certificate_from  # noqa: PLC0415
+    from ipchain.node.certifying import request_certificate  # noqa: PLC0415
 
     if not right:
         raise UsageError("name the right that the office shall certify")
     with ThreadPoolExecutor(1) as thread:  # a notebook has an event loop of its own
-        file, keys = thread.submit(asyncio.run, certificate_from(data_folder, right, goods)).result()
+        file, keys = thread.submit(asyncio.run, request_certificate(data_folder, right, goods)).result()
     if office and office != file.certificate.issuer:
         raise UsageError(f"the office in {data_folder} is {file.certificate.issuer}, not {office}")
     return file, keys
@@ -126,12 +126,12 @@ def _write(
         keys_path = distinct_paths[requested_keys_path]
         if path in files:
             raise UsageError(f"two certificates would be called {path.name}; give the steps shorter ids")
-        files[path] = certificate_text(file)
-        files[keys_path] = keys_text(keys)
+        files[path] = format_certificate(file)
+        files[keys_path] = format_keys_file(keys)
         written.append(WrittenCertificate(path, keys_path, verify_certificate(files[path], files[keys_path])))
 
     for path, content in files.items():
-        if not force and os.path.lexists(path) and bytes_of(path) != content:
+        if not force and os.path.lexists(path) and read_limited_bytes(path) != content:
             raise UsageError(f"{path} is already there; choose another folder, or --force to replace it")
 
     for path, content in files.items():

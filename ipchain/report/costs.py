@@ -6,8 +6,8 @@ from typing import Final
 
 from ipchain.experiment.runner import Result
 from ipchain.names import OfficeId
-from ipchain.scenario.sections.costs import clients_text, costs_text
-from ipchain.scenario.sections.metric_words import PAID
+from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
+from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.sentences.sentence import Section, Sentence
 
 say: Final = Section("terminal")
@@ -15,20 +15,20 @@ say: Final = Section("terminal")
 _MAX_NAMED_OFFICES: Final = 7
 
 
-def cost_remarks(result: Result) -> Iterator[Sentence]:
+def describe_costs(result: Result) -> Iterator[Sentence]:
     """Yield lines for the terminal and the summary. Yield none unless there are costs, clients or a single server."""
     scenario = result.scenario
     if scenario.is_lone:
         yield say("alone", office=scenario.offices[0].code)
     if scenario.clients is not None:
-        yield say("clients", line=clients_text(scenario.clients))
+        yield say("clients", line=format_client_link(scenario.clients))
     if scenario.costs is not None:
-        yield say("costs-live") if result.live else say("costs", costs=costs_text(scenario.costs))
+        yield say("costs-live") if result.live else say("costs", costs=format_costs_inline(scenario.costs))
 
     utilisations = [
         (f"{ledger_name} {office}".lstrip(), share)
         for ledger_name, ledger_result in (result.parts or {"": result}).items()
-        for office, share in busy_shares(ledger_result)
+        for office, share in list_busy_shares(ledger_result)
     ]
     if utilisations:
         yield _describe_utilisation(utilisations)
@@ -44,16 +44,18 @@ def _describe_utilisation(utilisations: list[tuple[str, Fraction]]) -> Sentence:
     return say("busy", offices=offices)
 
 
-def busy_shares(result: Result) -> list[tuple[str, Fraction]]:
+def list_busy_shares(result: Result) -> list[tuple[str, Fraction]]:
     """List the share of time in which each office's processor was busy. Empty if no costs were incurred."""
     shares = next((measurement.detail for measurement in result.measurements if measurement.name == "busy_share"), {})
     return [(office.code, shares[office.code]) for office in result.scenario.offices if office.code in shares]
 
 
-def paid_by_office(result: Result) -> dict[OfficeId, dict[str, int]]:
+def tabulate_office_payments(result: Result) -> dict[OfficeId, dict[str, int]]:
     """Return what each office paid in the run and would pay in a year, by metric. Unmeasured ones are left out."""
     amounts_by_metric = {
-        measurement.name: measurement.detail for measurement in result.measurements if measurement.name in PAID
+        measurement.name: measurement.detail
+        for measurement in result.measurements
+        if measurement.name in OFFICE_COST_METRICS
     }
     payments = {}
     for office in result.scenario.offices:

@@ -7,12 +7,12 @@ from typing import Literal, NamedTuple
 
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.register_files.st96 import NEVER_CARRIED, NOT_CARRIED, as_st96
-from ipchain.report.folder import write_whole
-from ipchain.report.register_tables import Names
-from ipchain.report.run_tables import NEEDS_EVENTS, tables_of
+from ipchain.register_files.st96 import NEVER_CARRIED, NOT_CARRIED, export_st96
+from ipchain.report.folder import write_atomically
+from ipchain.report.register_tables import PartyNames
+from ipchain.report.run_tables import TABLES_NEEDING_EVENTS, build_run_tables
 from ipchain.report.summary import Summary
-from ipchain.report.tables import Format, Table, written
+from ipchain.report.tables import Format, Table, encode_table
 from ipchain.rights.extracts import Extract
 from ipchain.sentences.amounts import format_count
 from ipchain.suggestions import format_short_list
@@ -44,36 +44,36 @@ class Export(NamedTuple):
             if not force and path.is_file() and path.read_bytes() != file.content:
                 raise UsageError(f"{path} is there already and differs; write --force to replace it, or --out DIR")
         for path, file in zip(paths, self.files, strict=True):
-            write_whole(path, file.content, "another folder with --out DIR")
+            write_atomically(path, file.content, "another folder with --out DIR")
         return paths
 
 
-def run_files(summary: Summary, run: RunFacts | None, export_format: ExportFormat) -> Export:
+def build_run_export(summary: Summary, run: RunFacts | None, export_format: ExportFormat) -> Export:
     """Build the export of a run; `run` is None if it kept no events. Raises UsageError and ComputerError."""
     without_events = "the run kept no events: run it again with --trace all"
     if run is None:
         if export_format == "st96":
             raise UsageError(f"the registers cannot be written; {without_events}")
-        missing_tables = (", ".join(NEEDS_EVENTS), "rights, licences, interests, duties")
+        missing_tables = (", ".join(TABLES_NEEDING_EVENTS), "rights, licences, interests, duties")
         notes = [f"not written: {names}; {without_events}" for names in missing_tables]
-        return Export(table_files(tables_of(summary, None), export_format).files, notes)
+        return Export(build_table_export(build_run_tables(summary, None), export_format).files, notes)
 
     day, extracts, names, omitted = run.registers
     if export_format == "st96":
-        export = st96_files(extracts, day, names)
+        export = build_st96_export(extracts, day, names)
     else:
-        export = table_files(tables_of(summary, run), export_format)
+        export = build_table_export(build_run_tables(summary, run), export_format)
     if not omitted:
         return export
     note = f"not written: {format_short_list(omitted)}; their entries cannot be judged again as the run judged them"
     return Export(export.files, (*export.notes, note))
 
 
-def table_files(tables: Iterable[Table], table_format: Format) -> Export:
+def build_table_export(tables: Iterable[Table], table_format: Format) -> Export:
     """Build one file for each table. Raises ComputerError if the format needs a package that is not installed."""
     return Export(
         [
-            ExportFile(f"{table.name}.{table_format}", written(table, table_format), _describe_table(table))
+            ExportFile(f"{table.name}.{table_format}", encode_table(table, table_format), _describe_table(table))
             for table in tables
         ]
     )
@@ -83,12 +83,12 @@ def _describe_table(table: Table) -> str:
     return f"{format_count(len(table.rows), 'row')}, one for each {table.grain}; {len(table.columns)} columns"
 
 
-def st96_files(extracts: Sequence[Extract], on: date, names: Names) -> Export:
+def build_st96_export(extracts: Sequence[Extract], on: date, names: PartyNames) -> Export:
     """Build one ST.96 file for each office and kind of right, with notes on the data that the files omit."""
     if not extracts:
         return Export((), ("not written: no register holds a right",))
 
-    documents, omission_counts = as_st96(extracts, on, names)
+    documents, omission_counts = export_st96(extracts, on, names)
     files = [
         ExportFile(document.name, document.content, f"{format_count(document.rights, 'right')} as of {on}")
         for document in documents

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Final
 
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 _RELEASED: Final = (
     "time_to_final time_to_everywhere time_to_reply throughput availability office_lag final_entries "
@@ -20,9 +20,9 @@ _RELEASED_LATER: Final = (
 """Metrics of later releases, in the order of their columns. A new metric must not be inserted among them."""
 
 
-def new_ones_last(columns: Iterable[str]) -> list[str]:
+def sort_metric_columns(columns: Iterable[str]) -> list[str]:
     """Move the columns of newer metrics to the end, in order of declaration. A column is like `throughput.mean`."""
     released_metrics = set(_RELEASED.split())
-    ordered_metrics = dict.fromkeys((*_RELEASED_LATER.split(), *ANY_METRIC))
+    ordered_metrics = dict.fromkeys((*_RELEASED_LATER.split(), *ALL_METRICS))
     positions = {metric: index for index, metric in enumerate(ordered_metrics, 1) if metric not in released_metrics}
     return sorted(columns, key=lambda column: positions.get(column.partition(".")[0], 0))

@@ -17,7 +17,7 @@ from typing import Final, Literal, NamedTuple
 
 from ipchain.errors import ComputerError
 
-Contents = Iterable[tuple[str, Iterable[bytes]]]
+FolderContents = Iterable[tuple[str, Iterable[bytes]]]
 """A folder's files in order: relative path (with `/`) and chunks of each. Consumed once, each file to its end."""
 
 PAGE: Final = "report.html"
@@ -36,14 +36,14 @@ class PlaceTaken(Exception):
     """Another process took this folder name; the caller must choose again."""
 
 
-RUNS: Final = "another folder with --runs DIR"
+OTHER_RUNS_FOLDER: Final = "another folder with --runs DIR"
 """The default for what an error message suggests choosing instead."""
 
 
-def ready(runs: Path, alternative: str = RUNS) -> None:
+def prepare_runs_folder(runs: Path, alternative: str = OTHER_RUNS_FOLDER) -> None:
     """Create the folder of all runs and test that it is writable, so that a ComputerError comes before any run."""
     probe = runs / f".ipchain-{os.getpid()}.probe"
-    with on_this_computer(runs, alternative):
+    with translate_os_errors(runs, alternative):
         runs.mkdir(parents=True, exist_ok=True)
         try:
             probe.write_bytes(b"ipchain")
@@ -51,7 +51,7 @@ def ready(runs: Path, alternative: str = RUNS) -> None:
             probe.unlink(missing_ok=True)
 
 
-class Place(NamedTuple):
+class FolderTarget(NamedTuple):
     """A folder to write: either its name is free, or it is to be replaced.
 
     `passed` are the folders that were skipped because they hold other results under the same name.
@@ -62,32 +62,32 @@ class Place(NamedTuple):
     passed: tuple[Path, ...]
 
 
-Outcome = Literal["new", "identical", "replaced", "beside"]
+WriteOutcome = Literal["new", "identical", "replaced", "beside"]
 """`identical`: the folder already held the same bytes. `beside`: other results have its name, so it got a number."""
 
 
-def write_at(target: Place, contents: Contents) -> Outcome:
+def write_folder(target: FolderTarget, contents: FolderContents) -> WriteOutcome:
     """Write or replace the folder. Raises PlaceTaken and ComputerError."""
     if not target.is_free:
-        return "identical" if write_again(target.folder, contents) else "replaced"
+        return "identical" if replace_folder(target.folder, contents) else "replaced"
     write_new(target.folder, contents)
     return "beside" if target.passed else "new"
 
 
-def write_new(folder: Path, contents: Contents) -> None:
+def write_new(folder: Path, contents: FolderContents) -> None:
     """Write a folder that does not exist yet. Raises PlaceTaken, or ComputerError with nothing left behind."""
-    with on_this_computer(folder), _stage_folder(folder, contents) as staged:
+    with translate_os_errors(folder), _stage_folder(folder, contents) as staged:
         _rename_to_free(staged, folder)
 
 
-def write_again(folder: Path, contents: Contents) -> bool:
+def replace_folder(folder: Path, contents: FolderContents) -> bool:
     """Replace a folder, and return whether all files but `provenance.json` are unchanged.
 
     Files added later (notes, exports, other languages) are kept. Raises PlaceTaken if the old folder has vanished, and
     ComputerError with the old folder intact.
     """
     old_folder = folder.with_name(f".{folder.name}.{os.getpid()}.old")
-    with on_this_computer(folder), _stage_folder(folder, contents) as staged:
+    with translate_os_errors(folder), _stage_folder(folder, contents) as staged:
         is_unchanged = _has_same_files(staged, folder)
         try:
             folder.rename(old_folder)
@@ -105,7 +105,7 @@ def write_again(folder: Path, contents: Contents) -> bool:
 
 def point_latest(runs: Path, name: str) -> None:
     """Point `latest` at this run: with a symbolic link, or with a line in `latest.txt` where links are not allowed."""
-    with on_this_computer(runs):
+    with translate_os_errors(runs):
         temporary = runs / f".{LATEST}.{os.getpid()}"
         with suppress(FileNotFoundError):
             temporary.unlink()
@@ -127,7 +127,7 @@ def point_latest(runs: Path, name: str) -> None:
             temporary.replace(runs / LATEST_TEXT)
 
 
-def behind_latest(argument: str) -> str:
+def resolve_latest(argument: str) -> str:
     """Resolve a path such as `runs/latest` through `latest.txt` if the link is missing. Else return it unchanged."""
     path = Path(argument)
     with suppress(OSError, ValueError):
@@ -138,7 +138,7 @@ def behind_latest(argument: str) -> str:
 
 
 @contextmanager
-def _stage_folder(folder: Path, contents: Contents) -> Iterator[Path]:
+def _stage_folder(folder: Path, contents: FolderContents) -> Iterator[Path]:
     """Write the contents into a hidden sibling of the folder. It is removed on exit, unless it has been renamed."""
     staged = folder.with_name(f".{folder.name}.{os.getpid()}.partial")
     shutil.rmtree(staged, ignore_errors=True)
@@ -167,7 +167,7 @@ def _rename_to_free(staged: Path, folder: Path) -> None:
 def _carry_over_added_files(old_folder: Path, folder: Path, *, is_unchanged: bool) -> None:
     """Move files that were added to the old folder into the new one, except outdated pages."""
     original_files = set(_list_original_files(old_folder))
-    for name in _files(old_folder):
+    for name in _list_files(old_folder):
         is_stale_page = not is_unchanged and PurePath(name).match("report.*.html")
         if name not in original_files and not is_stale_page and not os.path.lexists(folder / name):
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
@@ -178,20 +178,20 @@ def _list_original_files(folder: Path) -> list[str]:
     """List the files that were written with the folder, according to `provenance.json`. If that is unreadable, all."""
     try:
         checksums = json.loads((folder / PROVENANCE).read_bytes())["files_sha256"]
-        return sorted({PROVENANCE, *checksums}.intersection(_files(folder)))
+        return sorted({PROVENANCE, *checksums}.intersection(_list_files(folder)))
     except (OSError, ValueError, LookupError, TypeError, RecursionError):
-        return _files(folder)
+        return _list_files(folder)
 
 
 def _has_same_files(staged: Path, folder: Path) -> bool:
     """Return whether the staged files equal the folder's original files, apart from `provenance.json`."""
-    names = _files(staged)
+    names = _list_files(staged)
     if names != _list_original_files(folder):
         return False
     return all(_has_same_bytes(staged / name, folder / name) for name in names if PurePath(name).name != PROVENANCE)
 
 
-def _files(folder: Path) -> list[str]:
+def _list_files(folder: Path) -> list[str]:
     return sorted(path.relative_to(folder).as_posix() for path in folder.rglob("*") if not path.is_dir())
 
 
@@ -205,10 +205,10 @@ def _has_same_bytes(first: Path, second: Path) -> bool:
     return True
 
 
-def write_whole(path: Path, content: str | bytes, alternative: str) -> None:
+def write_atomically(path: Path, content: str | bytes, alternative: str) -> None:
     """Write a file atomically. Raises ComputerError."""
     raw = content.encode() if isinstance(content, str) else content
-    with on_this_computer(path, alternative):
+    with translate_os_errors(path, alternative):
         if path.exists() and not path.is_file():
             path.write_bytes(raw)  # a pipe or a device
             return
@@ -221,10 +221,10 @@ def write_whole(path: Path, content: str | bytes, alternative: str) -> None:
             temporary.unlink(missing_ok=True)
 
 
-def writable(path: Path, alternative: str) -> None:
+def check_writable(path: Path, alternative: str) -> None:
     """Check in advance that this file can be written. Raises ComputerError."""
     is_new = not path.exists()
-    with on_this_computer(path, alternative):
+    with translate_os_errors(path, alternative):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.open("ab").close()
     if is_new:
@@ -232,7 +232,7 @@ def writable(path: Path, alternative: str) -> None:
 
 
 @contextmanager
-def on_this_computer(path: Path, alternative: str = RUNS) -> Iterator[None]:
+def translate_os_errors(path: Path, alternative: str = OTHER_RUNS_FOLDER) -> Iterator[None]:
     """Turn an OSError into a ComputerError whose message suggests choosing the alternative."""
     try:
         yield

@@ -19,18 +19,18 @@ from typing import Final, Literal
 import msgspec
 from msgspec import Struct
 
-from ipchain.report.folder import INPUTS, PROVENANCE, SUMMARY, Place
-from ipchain.report.result_folder import Checksums, peek
+from ipchain.report.folder import INPUTS, PROVENANCE, SUMMARY, FolderTarget
+from ipchain.report.result_folder import Checksums, read_unverified_json
 from ipchain.report.summary import Differs, MadeFrom
 
-LONGEST: Final = 64
+MAX_NAME_LENGTH: Final = 64
 
 _WINDOWS_DEVICE_NAMES: Final = frozenset(
     ("con", "prn", "aux", "nul", *(f"com{n}" for n in range(10)), *(f"lpt{n}" for n in range(10)))
 )
 
 
-def slug(name: str, max_length: int = LONGEST) -> str:
+def slugify(name: str, max_length: int = MAX_NAME_LENGTH) -> str:
     """Reduce a name to `[a-z0-9-]{1,max_length}`, adding six digits of its hash if letters were dropped.
 
     Names are untrusted, so a slug has no separators, dots, drive letters or Windows device names. Two names may share a
@@ -50,19 +50,19 @@ def slug(name: str, max_length: int = LONGEST) -> str:
     return cleaned
 
 
-def place_for(runs: Path, name: str, seed: int | None, is_same: Callable[[Path], bool]) -> Place:
+def choose_folder(runs: Path, name: str, seed: int | None, is_same: Callable[[Path], bool]) -> FolderTarget:
     """Return the first folder for this name and seed that is free, or holds a result that the new one may replace."""
     skipped_folders: list[Path] = []
     for number in count(1):
-        folder = runs / folder_name(name, seed, number)
+        folder = runs / format_folder_name(name, seed, number)
         is_free = not os.path.lexists(folder)
         if is_free or is_same(folder):
-            return Place(folder, is_free, tuple(skipped_folders))
+            return FolderTarget(folder, is_free, tuple(skipped_folders))
         skipped_folders.append(folder)
     raise AssertionError("names never end")
 
 
-def folder_name(name: str, seed: int | None, number: int = 1) -> str:
+def format_folder_name(name: str, seed: int | None, number: int = 1) -> str:
     """Return the name of the `number`th folder for a name and seed.
 
     Runs whose first folder has the same name must be written one after another.
@@ -70,7 +70,7 @@ def folder_name(name: str, seed: int | None, number: int = 1) -> str:
     seed_suffix = "" if seed is None else f"-{seed}"
     number_suffix = "" if number == 1 else f"-{number}"
     suffix = seed_suffix + number_suffix
-    return slug(name, LONGEST - len(suffix)) + suffix
+    return slugify(name, MAX_NAME_LENGTH - len(suffix)) + suffix
 
 
 class RunIdentity(Struct, frozen=True):
@@ -119,8 +119,8 @@ class _StoredSummary(Struct):
 
 def _read_identity(folder: Path) -> RunIdentity | None:
     """Read the identity of the run in a folder. None if its summary or provenance cannot be read."""
-    summary = peek(folder, SUMMARY, _StoredSummary)
-    checksums = peek(folder, PROVENANCE, Checksums)
+    summary = read_unverified_json(folder, SUMMARY, _StoredSummary)
+    checksums = read_unverified_json(folder, PROVENANCE, Checksums)
     if summary is None or checksums is None:
         return None
     inputs = {name: checksum for name, checksum in checksums.files_sha256.items() if name.startswith(INPUTS)}

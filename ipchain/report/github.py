@@ -20,19 +20,19 @@ def is_github(environment: Mapping[str, str]) -> bool:
     return environment.get("GITHUB_ACTIONS", "").lower() == "true"
 
 
-def annotations(summary: "Summary", path: str) -> Iterator[str]:
+def list_annotations(summary: "Summary", path: str) -> Iterator[str]:
     """Yield workflow commands for the answer, then for each check that needs attention, then for the alerts.
 
     The answer is a notice, or a warning if the register failed. A check is an error if it is required, else a warning.
     """
     from ipchain.report.alerts import find_run_alerts  # noqa: PLC0415 - see above
-    from ipchain.report.markdown import first_lines  # noqa: PLC0415 - see above
+    from ipchain.report.markdown import list_opening_lines  # noqa: PLC0415 - see above
 
     run_title = f"{summary.title} (seed {summary.made_from.seed})"
     answer = summary.answer
     if answer is not None:
         command = "notice" if answer.register == "whole" else "warning"
-        lines = (*(line for _, line in first_lines(answer)), answer.expected.en)
+        lines = (*(line for _, line in list_opening_lines(answer)), answer.expected.en)
         yield format_annotation(command, path, 1, run_title, *lines)
     for check in summary.checks:
         if not check.needs_attention:

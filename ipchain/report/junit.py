@@ -21,10 +21,10 @@ from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostr
 from msgspec import Struct
 
 from ipchain.report.alerts import Alert, find_run_alerts
-from ipchain.report.markdown import answer_lines, expected, headword
-from ipchain.report.provenance import reproduce_run
-from ipchain.report.summary import CheckWord, Judged, Summary, shows_a_break
-from ipchain.scenario.sections.expectations import is_needed
+from ipchain.report.markdown import describe_expectations, format_verdict, list_answer_lines
+from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.summary import CheckWord, Judged, Summary, shows_violation
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.visible_text import escape_controls
 
 _OUTCOMES: Final = {
@@ -44,7 +44,7 @@ _COUNT_PATHS: Final = {
 """For each count attribute of a suite, the path of the elements that it counts."""
 
 
-class Case(Struct, frozen=True, kw_only=True):
+class JUnitCase(Struct, frozen=True, kw_only=True):
     """One check of a run, or of a comparison's cell. `why` is shown unless it holds, and `output` if it does.
 
     `is_needed` means that the check is required. An alert's message is `observed` alone, without the verdict.
@@ -61,7 +61,7 @@ class Case(Struct, frozen=True, kw_only=True):
     is_alert: bool = False
 
 
-class Suite(Struct, frozen=True):
+class JUnitSuite(Struct, frozen=True):
     """One run: its summary, its scenario file, and optionally its wall time."""
 
     summary: Summary
@@ -69,19 +69,21 @@ class Suite(Struct, frozen=True):
     took_us: int | None = None
 
 
-def junit(suites: Iterable[Suite]) -> bytes:
+def format_junit(suites: Iterable[JUnitSuite]) -> bytes:
     """Return a JUnit file with one suite for each of these runs, in order."""
-    return document([_build_run_suite(suite) for suite in suites])
+    return serialize_suites([_build_run_suite(suite) for suite in suites])
 
 
-def command_junit(errors: Iterable[Alert]) -> bytes:
+def format_command_junit(errors: Iterable[Alert]) -> bytes:
     """Return a JUnit file with the errors of the command itself, which belong to no run."""
-    return document([suite_element("ipchain run", {}, [alert_case(error, "") for error in errors], "")])
+    return serialize_suites(
+        [build_suite_element("ipchain run", {}, [build_alert_case(error, "") for error in errors], "")]
+    )
 
 
-def alert_case(alert: Alert, file: str, *details: str) -> Case:
+def build_alert_case(alert: Alert, file: str, *details: str) -> JUnitCase:
     """Return the case that shows an alert, with these lines below its message."""
-    return Case(
+    return JUnitCase(
         id=alert.id,
         file=file,
         line=0,
@@ -93,7 +95,7 @@ def alert_case(alert: Alert, file: str, *details: str) -> Case:
     )
 
 
-def merged_junit(documents: Iterable[bytes]) -> bytes:
+def merge_junit(documents: Iterable[bytes]) -> bytes:
     """Merge JUnit files into one. Build servers merge suites of equal name, so such suites are renamed by path."""
     suites = [suite for content in documents for suite in fromstring(content)]  # noqa: S314 - our own output
     name_counts = Counter(suite.get("name") for suite in suites)
@@ -106,10 +108,10 @@ def merged_junit(documents: Iterable[bytes]) -> bytes:
             suite.set("name", name)
             for case in cases:
                 case.set("classname", name)
-    return document(suites)
+    return serialize_suites(suites)
 
 
-def document(suites: Sequence[Element]) -> bytes:
+def serialize_suites(suites: Sequence[Element]) -> bytes:
     """Serialize these suites as a JUnit file, with their totals."""
     root = Element("testsuites", name="ipchain")
     root.extend(suites)
@@ -120,8 +122,8 @@ def document(suites: Sequence[Element]) -> bytes:
     return f'<?xml version="1.0" encoding="utf-8"?>\n{tostring(root, encoding="unicode")}\n'.encode()
 
 
-def suite_element(
-    name: str, facts: Mapping[str, str], cases: Iterable[Case], output: str, took_us: int | None = None
+def build_suite_element(
+    name: str, facts: Mapping[str, str], cases: Iterable[JUnitCase], output: str, took_us: int | None = None
 ) -> Element:
     """Build a suite with its properties, cases and counts. The caller escapes control characters in `output` only."""
     suite = Element("testsuite", name=escape_controls(name))
@@ -136,7 +138,7 @@ def suite_element(
     return suite
 
 
-def _build_case_element(suite_name: str, case: Case) -> Element:
+def _build_case_element(suite_name: str, case: JUnitCase) -> Element:
     element = Element(
         "testcase",
         classname=escape_controls(suite_name),
@@ -157,7 +159,7 @@ def _build_case_element(suite_name: str, case: Case) -> Element:
     return element
 
 
-def _build_run_suite(suite: Suite) -> Element:
+def _build_run_suite(suite: JUnitSuite) -> Element:
     summary = suite.summary
     origin = summary.made_from
     properties = {
@@ -172,11 +174,11 @@ def _build_run_suite(suite: Suite) -> Element:
         "simulated_seconds": f"{summary.ended_at_us / 1_000_000:.6f}",
         "trace_sha256": summary.trace_sha256,
     }
-    cases = [_case(check, suite) for check in summary.checks]
+    cases = [_build_check_case(check, suite) for check in summary.checks]
     for alert in find_run_alerts(summary):
-        details = (properties.get("answer", ""), f"reproduce: {reproduce_run(summary, suite.file)}")
-        cases.append(alert_case(alert, suite.file, *details))
-    return suite_element(
+        details = (properties.get("answer", ""), f"reproduce: {format_command_for_summary(summary, suite.file)}")
+        cases.append(build_alert_case(alert, suite.file, *details))
+    return build_suite_element(
         f"{origin.scenario} [seed={origin.seed}]", properties, cases, _format_output(summary), suite.took_us
     )
 
@@ -189,23 +191,23 @@ def _list_answer_properties(summary: Summary) -> dict[str, str]:
 
 
 def _format_output(summary: Summary) -> str:
-    return "\n".join((*answer_lines(summary), f"{headword(summary)}  {expected(summary)}"))
+    return "\n".join((*list_answer_lines(summary), f"{format_verdict(summary)}  {describe_expectations(summary)}"))
 
 
-def _case(check: Judged, suite: Suite) -> Case:
-    return Case(
+def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
+    return JUnitCase(
         id=check.id,
         file=suite.file,
         line=check.line,
         verdict=check.verdict,
-        is_needed=is_needed(check.severity, strict=suite.summary.strict) and not check.is_idle,
+        is_needed=decides_verdict(check.severity, strict=suite.summary.strict) and not check.is_idle,
         observed=check.observed,
         why=tuple(_explain_check(check, suite)),
-        output=_format_output(suite.summary) if shows_a_break(check.kind, check.verdict) else "",
+        output=_format_output(suite.summary) if shows_violation(check.kind, check.verdict) else "",
     )
 
 
-def _explain_check(check: Judged, suite: Suite) -> Iterable[str]:
+def _explain_check(check: Judged, suite: JUnitSuite) -> Iterable[str]:
     summary = suite.summary
     if summary.answer is not None:
         yield summary.answer.text()
@@ -215,4 +217,4 @@ def _explain_check(check: Judged, suite: Suite) -> Iterable[str]:
         yield f"{suite.file}:{check.line}"
     trace = f", trace {summary.trace_sha256}" if summary.trace_sha256 else ""
     yield f"seed {summary.made_from.seed}{trace}"
-    yield f"reproduce: {reproduce_run(summary, suite.file)}"
+    yield f"reproduce: {format_command_for_summary(summary, suite.file)}"

@@ -5,8 +5,8 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.interop.layers import score
-from ipchain.metrics.packets import PARTS, Direction, directions
+from ipchain.interop.layers import compute_interoperability_score
+from ipchain.metrics.packets import JOURNEY_STAGES, Direction, list_directions
 from ipchain.report.metric_summary import Measured
 
 
@@ -48,13 +48,13 @@ class LinkMeasured(Struct, frozen=True, kw_only=True):
     proof: Annotated[str, Meta(description="members, notaries or hash-lock")] = "members"
 
 
-def links_measured(run: RunFacts) -> tuple[LinkMeasured, ...]:
+def measure_links(run: RunFacts) -> tuple[LinkMeasured, ...]:
     """Measure both directions of every link between ledgers. Empty if the scenario has no links."""
-    return tuple(map(_measure_direction, directions(run.scenario, run.journeys))) if run.scenario.links else ()
+    return tuple(map(_measure_direction, list_directions(run.scenario, run.journeys))) if run.scenario.links else ()
 
 
 def _measure_direction(direction: Direction) -> LinkMeasured:
-    layer_score = score(direction.layers)
+    layer_score = compute_interoperability_score(direction.layers)
     weakest_layer = None
     if layer_score.link is not None and layer_score.weakest != 1:
         weakest_layer = layer_score.link.value
@@ -70,7 +70,7 @@ def _measure_direction(direction: Direction) -> LinkMeasured:
             for counts in direction.layers
         ),
         weakest_layer=weakest_layer,
-        crossing_us={part: round(mean) for part, mean in zip(PARTS, direction.mean_parts_us, strict=False)},
+        crossing_us={part: round(mean) for part, mean in zip(JOURNEY_STAGES, direction.mean_parts_us, strict=False)},
         fewest_to_lie=direction.fewest_to_lie,
         fewest_to_stop=direction.fewest_to_stop,
         proof=direction.link.proof,

@@ -7,8 +7,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
-from ipchain.answers.layout import Texts, layout_of
-from ipchain.answers.model import Answer, StepLine, as_text
+from ipchain.answers.layout import Texts, lay_out_answer
+from ipchain.answers.model import Answer, StepLine, join_sentences
 from ipchain.report.document.blocks import (
     AuthorText,
     Block,
@@ -24,31 +24,40 @@ from ipchain.report.document.blocks import (
     Table,
     Verbatim,
 )
-from ipchain.report.document.markdown import as_markdown
+from ipchain.report.document.markdown import render_markdown
 from ipchain.report.measures import MeasureLine, name_topic
-from ipchain.report.provenance import reproduce_run
-from ipchain.report.summary import SIMULATED, FaultStruck, Judged, Measured, PlayedLive, StepTaken, Summary, VerdictWord
+from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.summary import (
+    SIMULATED_NOTE,
+    FaultStruck,
+    Judged,
+    Measured,
+    PlayedLive,
+    StepTaken,
+    Summary,
+    VerdictWord,
+)
 from ipchain.report.timeline.layout import format_for_markdown
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.moments import figure, format_run_time
-from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.sentences.moments import format_run_time, format_terminal_metric
+from ipchain.sentences.reasons import REGISTER_REASONS
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
 
-VERDICTS: Final[dict[VerdictWord, str]] = {
+VERDICT_LABELS: Final[dict[VerdictWord, str]] = {
     "holds": "HOLDS",
     "does-not-hold": "DOES NOT HOLD",
     "not-tested": "NOT TESTED",
     "nothing-to-judge": "NOTHING TO JUDGE",
 }
 
-ENDED: Final = {
+EARLY_END_MESSAGES: Final = {
     "interrupted": english("run-interrupted").text(),
     "budget": english("run-budget").text(),
     "halted": english("run-halted").text(),
@@ -74,66 +83,66 @@ DIFFERENCES: Final = {
 """A description of each thing that may differ from an earlier run of the same name and seed."""
 
 
-def sheet(summary: Summary, file: str, language: Language = ENGLISH) -> str:
+def format_run_markdown(summary: Summary, file: str, language: Language = ENGLISH) -> str:
     """Format one run as Markdown. `file` is the scenario file's name, and `language` that of the answer."""
-    return as_markdown(_build_run_blocks(summary, file, language))
+    return render_markdown(_build_run_blocks(summary, file, language))
 
 
-def sheets(runs: Sequence[tuple[Summary, str]], language: Language = ENGLISH) -> str:
+def format_runs_markdown(runs: Sequence[tuple[Summary, str]], language: Language = ENGLISH) -> str:
     """Format several runs as one document: a table first, then the details of every run that failed."""
     if len(runs) == 1:
-        return sheet(*runs[0], language)
-    return as_markdown(_build_overview_blocks(runs, language)) + "\n"
+        return format_run_markdown(*runs[0], language)
+    return render_markdown(_build_overview_blocks(runs, language)) + "\n"
 
 
-def differences(names: Iterable[str]) -> str:
+def describe_differences(names: Iterable[str]) -> str:
     """Describe the differences that a summary lists in `differs.what`."""
     return ", ".join(DIFFERENCES.get(name, name) for name in names)
 
 
-def how_played(live: PlayedLive | None) -> str:
+def describe_run_mode(live: PlayedLive | None) -> str:
     """Return `simulated`, or `live` with its speed."""
     if live is None:
         return "simulated"
     return "live" if live.speed == "1" else f"live at speed {live.speed}"
 
 
-def lateness(live: PlayedLive) -> str:
+def describe_lateness(live: PlayedLive) -> str:
     """Say whether a live run kept to its schedule."""
-    late = figure(live.late_us, "us")
-    allowed = figure(live.late_allowed_us, "us")
+    late = format_terminal_metric(live.late_us, "us")
+    allowed = format_terminal_metric(live.late_allowed_us, "us")
     if live.was_late:
         advice = "" if live.speed in ("1", "max") else " " + english("slower")
         return english("too-late", late=late, allowed=allowed, advice=advice)
     return english("late", late=late, allowed=allowed)
 
 
-def headword(summary: Summary) -> str:
+def format_verdict(summary: Summary) -> str:
     """Return the verdict in capitals, or SPLIT, BROKEN or STALLED if it would hide that the register failed."""
     if summary.has_failed and summary.verdict != "does-not-hold":
         return "BROKEN" if summary.answer is None else summary.answer.register.upper()
-    return VERDICTS[summary.verdict]
+    return VERDICT_LABELS[summary.verdict]
 
 
-def expected(summary: Summary, language: Language = ENGLISH) -> str:
+def describe_expectations(summary: Summary, language: Language = ENGLISH) -> str:
     """Say whether the scenario expected what happened, and how many of its expectations hold."""
     if summary.answer is None:
-        return how_many_hold(summary)
+        return describe_check_counts(summary)
     return escape_controls(summary.answer.expected.in_language(language))
 
 
-def first_lines(answer: Answer, language: Language = ENGLISH) -> Iterator[tuple[bool, str]]:
+def list_opening_lines(answer: Answer, language: Language = ENGLISH) -> Iterator[tuple[bool, str]]:
     """Yield the opening lines of an answer as `(is_answer, text)`.
 
     A failure of the register and each question with its reply count as answers. The lines that explain one follow it.
     """
-    layout = layout_of(answer)
+    layout = lay_out_answer(answer)
     if layout.opening:
-        yield True, as_text(layout.opening, language)
+        yield True, join_sentences(layout.opening, language)
     if layout.law is not None:
         yield False, _format_labelled(answer_clause("label-law").stored(), (layout.law,), language)
     for question in layout.questions:
-        yield True, as_text((question.question, *question.answer), language)
+        yield True, join_sentences((question.question, *question.answer), language)
         yield from ((False, _format_labelled(label, texts, language)) for label, texts in question.lines())
     yield from ((False, omission.in_language(language)) for omission in answer.left_out)
 
@@ -141,31 +150,31 @@ def first_lines(answer: Answer, language: Language = ENGLISH) -> Iterator[tuple[
 def _format_labelled(label: LocalizedText, texts: Texts, language: Language) -> str:
     """Format the texts as one line behind their capitalized label."""
     label_text = label.in_language(language).capitalize()
-    return answer_clause("labelled", label=label_text, text=as_text(texts, language)).text(language)
+    return answer_clause("labelled", label=label_text, text=join_sentences(texts, language)).text(language)
 
 
-def answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str]:
+def list_answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str]:
     """Yield the opening lines, the refusals and the remarks, as plain text that is safe to print."""
     answer = summary.answer
     if answer is None:
         return
-    yield from (escape_controls(line) for _, line in first_lines(answer, language))
+    yield from (escape_controls(line) for _, line in list_opening_lines(answer, language))
     for step in answer.steps:
         if step.tone == "refused":
             yield escape_controls(answer_clause("labelled", label=step.step, text=step.became).text(language))
-    for remark in layout_of(answer).remarks:
+    for remark in lay_out_answer(answer).remarks:
         yield escape_controls(remark.in_language(language))
 
 
-def failed_registers(runs: Sequence[Summary], language: Language = ENGLISH) -> str:
+def describe_failed_registers(runs: Sequence[Summary], language: Language = ENGLISH) -> str:
     """Say how many of these runs ended with a failed register. Empty if none did."""
     states: Counter[str] = Counter(
         "broken" if run.answer is None else run.answer.register for run in runs if run.has_failed
     )
-    return failures_among(states, len(runs), language)
+    return describe_failure_counts(states, len(runs), language)
 
 
-def failures_among(states: Mapping[str, int], total: int, language: Language = ENGLISH) -> str:
+def describe_failure_counts(states: Mapping[str, int], total: int, language: Language = ENGLISH) -> str:
     """Turn counts by `Answer.register` into a sentence, or into an empty string if no run failed.
 
     For example: `Of 3 runs, the register split in 2.`
@@ -178,7 +187,7 @@ def failures_among(states: Mapping[str, int], total: int, language: Language = E
     return answer_clause("runs-failed", failures=tuple(clauses), total=total).text(language) if clauses else ""
 
 
-def how_many_hold(summary: Summary) -> str:
+def describe_check_counts(summary: Summary) -> str:
     """Count the checks that hold, as in `8 of 9 expectations hold`, and name the guarantees that broke."""
     counts = _count_holding_checks(summary)
     if summary.broken:
@@ -209,23 +218,23 @@ def _count_holding_checks(summary: Summary) -> str:
 
 def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterator[Block]:
     answer = summary.answer
-    yield Heading(translated(summary.title, language), level=1)
+    yield Heading(translate_text(summary.title, language), level=1)
     if answer is not None:
-        yield from (Paragraph(Strong(line)) for is_answer, line in first_lines(answer, language) if is_answer)
+        yield from (Paragraph(Strong(line)) for is_answer, line in list_opening_lines(answer, language) if is_answer)
         if summary.timeline is not None:
             yield from format_for_markdown(summary.timeline, language)
         yield from _format_grounds(answer, language)
         yield Bullets([_format_measure(line, language) for line in summary.measures])
 
-    verdict_line = (Strong(headword(summary)), f" · {expected(summary, language)}.")
+    verdict_line = (Strong(format_verdict(summary)), f" · {describe_expectations(summary, language)}.")
     yield Lines([verdict_line, *map(Verbatim, _list_remarks(summary))])
     yield Lines([Verbatim(text) for text in (_describe_setup(summary), summary.promise, *summary.cautions)])
-    yield Paragraph(AuthorText(translated(summary.description, language)))
+    yield Paragraph(AuthorText(translate_text(summary.description, language)))
     yield from _build_tables(summary, language)
 
     origin = summary.made_from
     yield Heading("How to reproduce this run", level=2)
-    yield Command(reproduce_run(summary, file))
+    yield Command(format_command_for_summary(summary, file))
     trace = [("trace ", Code(summary.trace_sha256))] if summary.trace_sha256 else []
     yield Bullets([f"ipchain {origin.ipchain}", *trace, ("scenario file ", Code(origin.scenario_sha256))])
 
@@ -234,7 +243,7 @@ def _describe_setup(summary: Summary) -> str:
     """Name the offices, the consensus model, the seed and the length of the run in one line."""
     offices = f"{format_count(len(summary.offices), 'office')} ({', '.join(summary.offices)})"
     length = f"{format_run_time(summary.ended_at_us)} of {format_run_time(summary.duration_us)}"
-    return f"{offices}, {summary.model}, seed {summary.made_from.seed}, {length} {how_played(summary.live)}."
+    return f"{offices}, {summary.model}, seed {summary.made_from.seed}, {length} {describe_run_mode(summary.live)}."
 
 
 def _build_tables(summary: Summary, language: Language) -> Iterator[Block]:
@@ -256,7 +265,7 @@ def _build_tables(summary: Summary, language: Language) -> Iterator[Block]:
 
 def _format_grounds(answer: Answer, language: Language) -> Iterator[Block]:
     """Format the grounds and causes of each answer, then the remarks. With several questions, each is repeated."""
-    layout = layout_of(answer)
+    layout = lay_out_answer(answer)
     if layout.law is not None:
         yield Paragraph(_format_labelled(answer_clause("label-law").stored(), (layout.law,), language))
     for question in layout.questions:
@@ -276,14 +285,14 @@ def _format_measure(line: MeasureLine, language: Language) -> str:
 def _list_remarks(summary: Summary) -> Iterator[str]:
     yield from summary.notices
     yield summary.note
-    if summary.ended in ENDED:
-        yield ENDED[summary.ended]
+    if summary.ended in EARLY_END_MESSAGES:
+        yield EARLY_END_MESSAGES[summary.ended]
     if summary.live is not None:
-        yield lateness(summary.live)
+        yield describe_lateness(summary.live)
     if summary.strict:
         yield english("strict")
     if summary.differs is not None:
-        yield english("differs", folder=summary.differs.folder, what=differences(summary.differs.what))
+        yield english("differs", folder=summary.differs.folder, what=describe_differences(summary.differs.what))
 
 
 def _build_titled_table(title: str, head: Sequence[str], rows: Sequence[Sequence[Content]]) -> tuple[Block, ...]:
@@ -295,12 +304,12 @@ def _build_step_row(step: StepTaken, line: StepLine | None, language: Language) 
     """Build the row of a step: its outcome, and the answer's remark on it if that adds anything."""
     result = step.outcome or "no result"
     if step.reason:
-        result = f"{result}: {step.reason}. {OF_REGISTERS.get(step.reason, '')}".rstrip()
+        result = f"{result}: {step.reason}. {REGISTER_REASONS.get(step.reason, '')}".rstrip()
     if line is not None and line.tone in ("doubt", "refused") and line.became.en != result.partition(".")[0]:
         result = f"{result} ({line.became.in_language(language)})"
     return (
         step.id,
-        translated(step.say, language),
+        translate_text(step.say, language),
         result,
         "" if step.decided_us is None else format_run_time(step.decided_us),
     )
@@ -314,16 +323,18 @@ def _build_fault_row(fault: FaultStruck, language: Language) -> Sequence[str]:
         ended = "the end"
     else:
         ended = ""
-    return fault.id, translated(fault.say, language), ", ".join(fault.offices), began, ended
+    return fault.id, translate_text(fault.say, language), ", ".join(fault.offices), began, ended
 
 
 def _build_check_row(check: Judged) -> Sequence[str]:
-    verdict = VERDICTS[check.verdict] + (" (should)" if check.severity == "should" else "")
+    verdict = VERDICT_LABELS[check.verdict] + (" (should)" if check.severity == "should" else "")
     return verdict, check.id, check.required, check.observed, str(check.line or "")
 
 
 def _build_metric_row(metric: Measured) -> Sequence[Content]:
-    statistics = ", ".join(f"{name} {figure(value, metric.unit)}" for name, value in metric.stats.items())
+    statistics = ", ".join(
+        f"{name} {format_terminal_metric(value, metric.unit)}" for name, value in metric.stats.items()
+    )
     return Verbatim(metric.name), statistics, str(metric.samples), metric.definition
 
 
@@ -331,8 +342,8 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
     """Yield a table of all runs, then a collapsed report of each run that failed or was not tested."""
     summaries = [summary for summary, _ in runs]
     holding_count = sum(summary.verdict == "holds" for summary in summaries)
-    failures = failed_registers(summaries, language)
-    note = summaries[0].note if summaries else SIMULATED
+    failures = describe_failed_registers(summaries, language)
+    note = summaries[0].note if summaries else SIMULATED_NOTE
     yield Heading("Scenarios", level=1)
     yield Lines((failures and Strong(failures), f"{holding_count} of {len(runs)} runs hold.", Verbatim(note)))
 
@@ -341,8 +352,8 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
             summary.made_from.scenario,
             str(summary.made_from.seed),
             "" if summary.answer is None else summary.answer.text(language),
-            headword(summary),
-            expected(summary, language),
+            format_verdict(summary),
+            describe_expectations(summary, language),
         )
         for summary in summaries
     ]

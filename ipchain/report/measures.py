@@ -6,13 +6,13 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, electorates_over_turns
+from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, list_electorates_by_turn
 from ipchain.governance.electorate import Chamber, Electorate
-from ipchain.governance.game import blocking_game
+from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import Measurement
 from ipchain.names import OfficeId
 from ipchain.scenario.completing.run_names import RunNames
-from ipchain.sentences.amounts import share
+from ipchain.sentences.amounts import format_as_percentage
 from ipchain.sentences.clauses import join_clauses, join_with_and, round_duration
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
@@ -71,7 +71,11 @@ def _describe_share(metrics: Mapping[str, Measurement], name: str) -> Sentence:
     value = metrics[name].value if name in metrics else None
     if value is None:
         return say("not-measured", metric=say(name))
-    return say("at-most" if name == "round_trip_loss" and value else "share", metric=say(name), share=share(value))
+    return say(
+        "at-most" if name == "round_trip_loss" and value else "share",
+        metric=say(name),
+        share=format_as_percentage(value),
+    )
 
 
 def _describe_time(metrics: Mapping[str, Measurement], name: str, stat: str) -> Sentence:
@@ -125,7 +129,7 @@ def _describe_rule(constitution: Constitution, names: RunNames) -> Sentence:
         return say("rotating-chair")
     own_rules = {kind for kind, rule in constitution.rules if rule != constitution.default}
     usual_kind = next((kind for kind in KINDS if kind not in own_rules), next(iter(KINDS)))
-    electorate = electorates_over_turns(constitution, usual_kind)[0]
+    electorate = list_electorates_by_turn(constitution, usual_kind)[0]
 
     rule = say(
         "needs",
@@ -150,7 +154,7 @@ def _describe_majority(electorate: Electorate, chamber: Chamber, names: RunNames
 
 def _describe_blockers(constitution: Constitution, names: RunNames) -> Sentence:
     """Say who can block a decision most easily, and if that is not true of every kind of decision."""
-    electorates = dict.fromkeys(electorates_over_turns(constitution, kind) for kind in KINDS)
+    electorates = dict.fromkeys(list_electorates_by_turn(constitution, kind) for kind in KINDS)
     blockers_by_kind = {_find_blockers(turns) for turns in electorates}
     fewest = min(count for count, _ in blockers_by_kind)
     veto_players = {office for _, offices in blockers_by_kind for office in offices}
@@ -167,6 +171,6 @@ def _describe_blockers(constitution: Constitution, names: RunNames) -> Sentence:
 
 def _find_blockers(turns: Sequence[Electorate]) -> tuple[int, frozenset[OfficeId]]:
     """Return the size of the smallest blocking coalition in any turn, and the offices that can block alone."""
-    games = [blocking_game(electorate) for electorate in turns]
+    games = [build_blocking_game(electorate) for electorate in turns]
     veto_players = frozenset(office for game in games for office in game.veto_players)
     return min(game.fewest_to_block for game in games), veto_players

@@ -8,15 +8,15 @@ from collections import Counter
 from collections.abc import Iterator
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.constitution import KINDS, Constitution, electorate_of
-from ipchain.governance.power import mean_shapley_shubik, power_over_turns
+from ipchain.governance.constitution import KINDS, Constitution, build_electorate
+from ipchain.governance.power import compute_power_over_turns, mean_shapley_shubik
 from ipchain.metrics.entries import Entries
 from ipchain.metrics.leadership import Leadership
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.report.costs import paid_by_office
+from ipchain.report.costs import tabulate_office_payments
 from ipchain.report.tables import Column, Table, Value
-from ipchain.scenario.sections.metric_words import METRICS, PAID
-from ipchain.scenario.sections.steps import ENTERS_NOTHING
+from ipchain.scenario.sections.metric_words import METRICS, OFFICE_COST_METRICS
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import Contradicted, OfficeStopped, QuietSkipped, Requested, Sent
 
 _SERIES_COLUMNS = (
@@ -40,17 +40,20 @@ _OFFICE_COLUMNS = (
     Column("faults", "whole", "how many faults hit it"),
     Column("evidence_against", "whole", "how often offices held two contradicting statements of it"),
     Column("led_us", "whole", "how long it led"),
-    *(Column(name, "whole", f"{METRICS[name].meaning}; in {METRICS[name].stored_unit}") for name in PAID),
+    *(
+        Column(name, "whole", f"{METRICS[name].meaning}; in {METRICS[name].stored_unit}")
+        for name in OFFICE_COST_METRICS
+    ),
 )
 
 
-def series_table(run: RunFacts) -> Table:
+def build_series_table(run: RunFacts) -> Table:
     """Build a table with a row for each office and each second that was simulated, wholly or in part."""
-    entries = run.folded(Entries())
+    entries = run.apply_fold(Entries())
     submission_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
     decision_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
     for now, request in run.events(Requested):
-        if request.verb not in ENTERS_NOTHING:
+        if request.verb not in VERBS_WITHOUT_ENTRY:
             submission_times.setdefault(request.office, []).append(now)
             if (request.office, request.request) in run.at_home:
                 insort(decision_times[request.office], run.at_home[request.office, request.request][0])
@@ -87,11 +90,11 @@ def _list_simulated_seconds(run: RunFacts) -> Iterator[int]:
     yield from range(next_second, run.end_us // SECOND + 1)
 
 
-def offices_table(run: RunFacts) -> Table:
+def build_offices_table(run: RunFacts) -> Table:
     """Build a table with a row for each office: its votes and power, its activity, its faults and its costs."""
-    entries = run.folded(Entries())
+    entries = run.apply_fold(Entries())
     power = _compute_voting_power(run.scenario.governance.constitution)
-    costs = paid_by_office(run.result)
+    costs = tabulate_office_payments(run.result)
     requests = Counter(event.office for _, event in run.events(Requested))
     stops = Counter(event.office for _, event in run.trace.only(OfficeStopped) if type(event) is OfficeStopped)
     faults = Counter(office for fault in run.faults for office in fault.targets)
@@ -107,7 +110,7 @@ def offices_table(run: RunFacts) -> Table:
             faults[code],
             equivocations[code],
             run.led_us[code],
-            *map(costs[code].get, PAID),
+            *map(costs[code].get, OFFICE_COST_METRICS),
         )
         for code, office in run.profiles.items()
     )
@@ -125,13 +128,13 @@ def _compute_voting_power(constitution: Constitution) -> dict[OfficeId, tuple[in
     """Return each member's votes and Shapley-Shubik index under the default rule."""
     kinds_with_own_rule = {kind for kind, _ in constitution.rules}
     kind = next((kind for kind in KINDS if kind not in kinds_with_own_rule), next(iter(KINDS)))
-    powers = power_over_turns(constitution, kind)
-    votes = dict(votes_of(constitution))
+    powers = compute_power_over_turns(constitution, kind)
+    votes = dict(count_votes(constitution))
     return {office: (votes.get(office, 0), float(share)) for office, share in mean_shapley_shubik(powers)}
 
 
-def votes_of(constitution: Constitution) -> Iterator[tuple[OfficeId, int]]:
+def count_votes(constitution: Constitution) -> Iterator[tuple[OfficeId, int]]:
     """Yield each member's votes, summed over all chambers, at the first turn of the chair."""
-    electorate = electorate_of(constitution, next(iter(KINDS)))
+    electorate = build_electorate(constitution, next(iter(KINDS)))
     for office in constitution.members:
         yield office, sum(dict(chamber.weights).get(office, 0) for chamber in electorate.chambers)

@@ -11,21 +11,21 @@ from typing import Final, NamedTuple, TextIO, TypeVar
 
 from ipchain.experiment.runner import Observer, Progress
 from ipchain.names import MINUTE, SECOND, Micros
-from ipchain.scenario.checking.estimate import rough_time
+from ipchain.scenario.checking.estimate import format_rough_time
 from ipchain.sentences.amounts import format_count
-from ipchain.sentences.moments import format_run_time, wall
+from ipchain.sentences.moments import format_run_time, format_wall_time
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
 
 _MAX_PAUSE_US: Final = MINUTE
 
-Standing = TypeVar("Standing")
+ProgressUpdate = TypeVar("ProgressUpdate")
 
 
-def periodic_lines(
-    stream: TextIO, name: str, describe: Callable[[Standing, Micros], str], *, first_us: Micros
-) -> Callable[[Standing], None]:
+def build_line_printer(
+    stream: TextIO, name: str, describe: Callable[[ProgressUpdate, Micros], str], *, first_us: Micros
+) -> Callable[[ProgressUpdate], None]:
     """Build a callback for updates that prints a line whenever one is due, for the first time after `first_us`.
 
     `describe` formats an update and the elapsed time.
@@ -33,7 +33,7 @@ def periodic_lines(
     started_ns = time.monotonic_ns()
     due_us = pause_us = first_us
 
-    def on_progress(update: Standing) -> None:
+    def on_progress(update: ProgressUpdate) -> None:
         nonlocal due_us, pause_us
         elapsed_us = (time.monotonic_ns() - started_ns) // 1000
         if elapsed_us < due_us:
@@ -47,14 +47,14 @@ def periodic_lines(
 
 
 @contextmanager
-def redrawn_bar(
+def show_progress_bar(
     stream: TextIO,
     name: str,
-    describe: Callable[[Standing, Micros], str],
-    get_done_and_total: Callable[[Standing], tuple[int, int]],
+    describe: Callable[[ProgressUpdate, Micros], str],
+    get_done_and_total: Callable[[ProgressUpdate], tuple[int, int]],
     *,
     per_s: int,
-) -> Iterator[Callable[[Standing], None]]:
+) -> Iterator[Callable[[ProgressUpdate], None]]:
     """Show a bar that is redrawn `per_s` times a second and erased at the end. Yield the callback for updates."""
     from rich import progress as rich_progress  # noqa: PLC0415 - costs 0.1 s, which a pipe does not need
     from rich.console import Console  # noqa: PLC0415 - the same
@@ -69,7 +69,7 @@ def redrawn_bar(
     with rich_progress.Progress(*columns, console=console, transient=True, refresh_per_second=per_s) as display:
         task = display.add_task(name, total=None, status="")
 
-        def on_progress(update: Standing) -> None:
+        def on_progress(update: ProgressUpdate) -> None:
             done, total = get_done_and_total(update)
             elapsed_us = (time.monotonic_ns() - started_ns) // 1000
             display.update(task, completed=done, total=total, status=describe(update, elapsed_us))
@@ -88,36 +88,36 @@ class RunDisplay(NamedTuple):
     observer: Observer | None = None
 
 
-def silence(_progress: Progress) -> None:
+def ignore_progress(_progress: Progress) -> None:
     """Show nothing."""
 
 
-def bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
+def show_run_bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
     """Show a run's progress bar for the duration of a `with` block."""
-    return redrawn_bar(
+    return show_progress_bar(
         stream, name, describe_progress, lambda progress: (progress.now_us, progress.duration_us), per_s=10
     )
 
 
 @contextmanager
-def plain_lines(stream: TextIO, name: str, *, first_us: Micros = SECOND) -> Iterator[OnProgress]:
+def show_run_lines(stream: TextIO, name: str, *, first_us: Micros = SECOND) -> Iterator[OnProgress]:
     """Print a run's progress as a line after `first_us`, and then at growing intervals."""
-    yield periodic_lines(stream, name, describe_progress, first_us=first_us)
+    yield build_line_printer(stream, name, describe_progress, first_us=first_us)
 
 
 def describe_progress(progress: Progress, elapsed_us: Micros) -> str:
     """Format the progress line of a run."""
     if progress.is_over:
-        return f"writing the report · {wall(elapsed_us)}"
+        return f"writing the report · {format_wall_time(elapsed_us)}"
 
     now = format_run_time(progress.now_us)
     duration = format_run_time(progress.duration_us)
     run_mode = "live" if progress.is_live else "simulated"
-    fields = [f"{now} of {duration} {run_mode}", wall(elapsed_us)]
+    fields = [f"{now} of {duration} {run_mode}", format_wall_time(elapsed_us)]
     if progress.left_us:
-        fields.append(say("progress-left", left=rough_time(progress.left_us)))
+        fields.append(say("progress-left", left=format_rough_time(progress.left_us)))
     fields.append(f"{format_count(progress.entries_final, 'entry', 'entries')} final")
     fields.append(format_count(progress.faults_begun, "fault"))
     if progress.late_us:
-        fields.append(say("progress-late", late=wall(progress.late_us)))
+        fields.append(say("progress-late", late=format_wall_time(progress.late_us)))
     return " · ".join(fields)

@@ -18,11 +18,11 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.experiment.plan import is_archive, is_stored_run
-from ipchain.report.build import commit, dependencies, python_line
-from ipchain.report.folder import PROVENANCE, Contents
+from ipchain.report.build import describe_python, find_commit, find_dependency_versions
+from ipchain.report.folder import PROVENANCE, FolderContents
 from ipchain.report.summary import Summary
 from ipchain.scenario.model import Scenario
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import VERSION, code_sha256
 
 FORMAT: Final = "ipchain.provenance/1"
@@ -71,7 +71,9 @@ class Provenance(Struct, frozen=True, kw_only=True):
     files_sha256: dict[str, str]
 
 
-def with_provenance(files: Contents, invocation: Invocation, scenario: Scenario, trace_sha256: str) -> Contents:
+def append_provenance(
+    files: FolderContents, invocation: Invocation, scenario: Scenario, trace_sha256: str
+) -> FolderContents:
     """Yield the files, then `provenance.json` with their hashes, which are computed while the files are written."""
     hashes: dict[str, str] = {}
 
@@ -84,25 +86,25 @@ def with_provenance(files: Contents, invocation: Invocation, scenario: Scenario,
 
     for name, chunks in files:
         yield name, hash_while_streaming(name, chunks)
-    content = provenance(
+    content = encode_provenance(
         invocation, scenario_path=scenario.path, seed=scenario.seed, trace_sha256=trace_sha256, files_sha256=hashes
     )
     yield PROVENANCE, (content,)
 
 
-def provenance(
+def encode_provenance(
     invocation: Invocation, *, scenario_path: str, seed: int, trace_sha256: str, files_sha256: Mapping[str, str]
 ) -> bytes:
     """Encode the content of `provenance.json`."""
     record = Provenance(
         schema=FORMAT,
         ipchain=VERSION,
-        commit=commit(),
+        commit=find_commit(),
         code_sha256=code_sha256(),
-        python=python_line(),
+        python=describe_python(),
         platform=platform.platform(),
         processors=os.cpu_count() or 1,
-        dependencies=dependencies(),
+        dependencies=find_dependency_versions(),
         command=tuple(argument.encode(errors="backslashreplace").decode() for argument in invocation.command),
         scenario_path=scenario_path,
         seed=seed,
@@ -112,10 +114,10 @@ def provenance(
         took_us=invocation.took_us,
         files_sha256=dict(files_sha256),
     )
-    return as_json(record)
+    return encode_json_file(record)
 
 
-def reproduce(
+def format_reproduce_command(
     scenario: str,
     seed: int,
     overrides: Sequence[str],
@@ -149,13 +151,13 @@ def reproduce(
     return shlex.join(arguments)
 
 
-def reproduce_run(summary: Summary, scenario: str) -> str:
+def format_command_for_summary(summary: Summary, scenario: str) -> str:
     """Format the command that reproduces the run of this summary."""
     origin = summary.made_from
     if is_stored_run(Path(scenario)) or is_archive(Path(scenario)):
         command = shlex.join(("ipchain", "run", scenario))
         return f"{command} --allow-code" if origin.has_code else command
-    return reproduce(
+    return format_reproduce_command(
         scenario,
         origin.seed,
         origin.overrides,

@@ -75,17 +75,17 @@ _DUTY_COLUMNS: Final = (
     Column("after_end", "whole", "what was charged or paid for the time after the right, to all creditors"),
 )
 
-Names = Mapping[str, str]
+PartyNames = Mapping[str, str]
 """Names by party id, for the parties whose name differs from their id."""
 
 
-def rights_table(extracts: Sequence[Extract], names: Names) -> Table:
+def build_rights_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
     """Build a table with one row for each right in each register that holds it."""
     rows = tuple(_build_right_row(extract, names) for extract in extracts)
     return Table("rights", "right x register", _RIGHT_COLUMNS, rows)
 
 
-def _build_right_row(extract: Extract, names: Names) -> tuple[Value, ...]:
+def _build_right_row(extract: Extract, names: PartyNames) -> tuple[Value, ...]:
     owners = "; ".join(names.get(party, party) for party, _, _ in extract.owners)
     shares = "; ".join(str(Fraction(numerator, denominator)) for _, numerator, denominator in extract.owners)
     priority_date = extract.priority.filed_on if extract.priority else None
@@ -114,7 +114,7 @@ def _build_right_row(extract: Extract, names: Names) -> tuple[Value, ...]:
     )
 
 
-def licences_table(extracts: Sequence[Extract], names: Names) -> Table:
+def build_licences_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
     """Build a table with one row for each licence, even if ended, in each register that has it or that it covers."""
     rows = tuple(
         (
@@ -138,7 +138,7 @@ def licences_table(extracts: Sequence[Extract], names: Names) -> Table:
     return Table("licences", "licence x register", _LICENCE_COLUMNS, rows)
 
 
-def interests_table(extracts: Sequence[Extract], names: Names) -> Table:
+def build_interests_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
     """Build a table with one row for each pledge, seizure and insolvency that is in force."""
     rows = tuple(
         (
@@ -157,7 +157,7 @@ def interests_table(extracts: Sequence[Extract], names: Names) -> Table:
     return Table("interests", "pledge, seizure or insolvency", _INTEREST_COLUMNS, rows)
 
 
-def duties_table(extracts: Sequence[Extract], names: Names) -> Table:
+def build_duties_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
     """Build a table with one row for each creditor of each duty that a register tracks."""
     rows: list[tuple[Value, ...]] = []
     for extract in extracts:
@@ -166,7 +166,7 @@ def duties_table(extracts: Sequence[Extract], names: Names) -> Table:
     return Table("duties", "duty x creditor", _DUTY_COLUMNS, tuple(rows))
 
 
-def _build_duty_row(account: Account, creditor: str, owed: int | None, names: Names) -> tuple[Value, ...]:
+def _build_duty_row(account: Account, creditor: str, owed: int | None, names: PartyNames) -> tuple[Value, ...]:
     return (
         account.office,
         account.right,
@@ -186,7 +186,7 @@ def _build_duty_row(account: Account, creditor: str, owed: int | None, names: Na
     )
 
 
-REGISTER_TABLES: Final = (rights_table, licences_table, interests_table, duties_table)
+REGISTER_TABLE_BUILDERS: Final = (build_rights_table, build_licences_table, build_interests_table, build_duties_table)
 
 
 def _format_date(day: date | None) -> str | None:

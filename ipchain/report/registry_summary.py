@@ -13,9 +13,9 @@ from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
 from ipchain.governance.fit import Fit
-from ipchain.metrics.following import matrix
+from ipchain.metrics.following import build_fit_matrix
 from ipchain.metrics.identities import Identities
-from ipchain.scenario.reading.figures import share_text
+from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.identities import Enrol
 
 
@@ -83,7 +83,7 @@ class RegistryMeasured(Struct, frozen=True, kw_only=True):
     pairs_right: Annotated[int, Meta(description="over pairs_joined: precision; over pairs_true: recall")]
 
 
-def fits_measured(result: Result) -> tuple[FitMeasured, ...]:
+def measure_fits(result: Result) -> tuple[FitMeasured, ...]:
     """Measure the fit between all ledgers. The result is empty if no kind of decision is followed or shown."""
     if not result.scenario.ledgers:
         return ()
@@ -100,7 +100,7 @@ def fits_measured(result: Result) -> tuple[FitMeasured, ...]:
             asked=cell.asked,
             followed=cell.followed,
         )
-        for cell in matrix(result.scenario, result.trace.compact)
+        for cell in build_fit_matrix(result.scenario, result.trace.compact)
     )
 
 
@@ -113,14 +113,14 @@ def _convert_fit(fit: Fit | None) -> FitCounted | None:
 
 
 def _format_quota(quota: Fraction | None) -> str | None:
-    return None if quota is None else share_text(quota)
+    return None if quota is None else format_exact_share(quota)
 
 
 def _compute_delays(start_us: int, times_by_ledger: Mapping[str, int | None]) -> dict[str, int | None]:
     return {ledger: None if time_us is None else time_us - start_us for ledger, time_us in times_by_ledger.items()}
 
 
-def registry_measured(result: Result) -> RegistryMeasured | None:
+def measure_registry(result: Result) -> RegistryMeasured | None:
     """Summarise the registry's revocations and enrolments. Return None if the scenario has no registry."""
     scenario = result.scenario
     if not (scenario.ledgers and scenario.registry):

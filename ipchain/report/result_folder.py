@@ -17,9 +17,9 @@ from ipchain.report.folder import INPUTS, PARSED_REGISTERS, PROVENANCE, SUMMARY
 from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import names_a_folder
 
-Read = TypeVar("Read")
+Decoded = TypeVar("Decoded")
 
-AGAIN: Final = "run the scenario again"
+RERUN_ADVICE: Final = "run the scenario again"
 _CHUNK_BYTES: Final = 1 << 20
 _DECODING_ERRORS: Final = (msgspec.MsgspecError, UnicodeDecodeError, RecursionError)
 
@@ -41,15 +41,15 @@ class ResultFolder:
     def __init__(self, path: Path) -> None:
         self.path = path
 
-    def json(self, file: str, kind: type[Read]) -> Read:
+    def json(self, file: str, kind: type[Decoded]) -> Decoded:
         """Verify a JSON file, and decode it as this type."""
         return self.read(file, msgspec.json.Decoder(kind).decode)
 
-    def read(self, file: str, decode: Callable[[bytes], Read]) -> Read:
+    def read(self, file: str, decode: Callable[[bytes], Decoded]) -> Decoded:
         """Verify and decode a file."""
         content = self._read_bytes(file)
         if not self._matches_checksum(file, content):
-            raise DamagedRun(f"{self.path / file} is damaged: it is not the file that was written; {AGAIN}")
+            raise DamagedRun(f"{self.path / file} is damaged: it is not the file that was written; {RERUN_ADVICE}")
         try:
             return decode(content)
         except _DECODING_ERRORS as error:
@@ -57,7 +57,7 @@ class ResultFolder:
 
     def invalid(self, file: str, problem: str) -> DamagedRun:
         """Build the error for a file that has the right checksum but cannot be used."""
-        return DamagedRun(f"{self.path / file} is damaged, or of another version of ipchain: {problem}; {AGAIN}")
+        return DamagedRun(f"{self.path / file} is damaged, or of another version of ipchain: {problem}; {RERUN_ADVICE}")
 
     def inputs(self) -> tuple[tuple[str, bytes], ...]:
         """Read and verify the copies of the files that the stored scenario refers to. Return names and contents.
@@ -91,7 +91,7 @@ class ResultFolder:
         """The digests of the files, and of the code that wrote them."""
         return self.provenance(Checksums)
 
-    def provenance(self, kind: type[Read]) -> Read:
+    def provenance(self, kind: type[Decoded]) -> Decoded:
         """Decode `provenance.json` as this type. It is the only file without a checksum."""
         if not (self.path / PROVENANCE).exists():
             raise DamagedRun(f"{self.path} has no {PROVENANCE}, so its files cannot be verified")
@@ -113,12 +113,12 @@ class ResultFolder:
             if not (folder / SUMMARY).is_file():
                 raise DamagedRun(f"{folder} is no run folder: it has no {file}") from None
             cause = "it was removed, or the run was made by an earlier version"
-            raise DamagedRun(f"{folder} has no {file}: {cause}; {AGAIN}") from None
+            raise DamagedRun(f"{folder} has no {file}: {cause}; {RERUN_ADVICE}") from None
         except OSError as error:
             raise DamagedRun(f"cannot read {folder / file}: {error.strerror or type(error).__name__}") from error
 
 
-def peek(folder: Path, file: str, target_type: type[Read]) -> Read | None:
+def read_unverified_json(folder: Path, file: str, target_type: type[Decoded]) -> Decoded | None:
     """Decode a JSON file without verifying it. Return None if that fails, or if the folder is a symbolic link."""
     try:
         if folder.is_symlink():
@@ -128,7 +128,7 @@ def peek(folder: Path, file: str, target_type: type[Read]) -> Read | None:
         return None
 
 
-def pieces(path: Path) -> Iterator[bytes]:
+def read_chunks(path: Path) -> Iterator[bytes]:
     """Read a file of any size in chunks."""
     with path.open("rb") as file:
         while chunk := file.read(_CHUNK_BYTES):

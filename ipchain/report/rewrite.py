@@ -8,24 +8,24 @@ from typing import Final
 
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.advice.advice import Advice
-from ipchain.report.advice.sheet import ADVICE, advice_page
-from ipchain.report.comparison.data import ComparisonShown
-from ipchain.report.comparison.folder import SHOWN, is_comparison
-from ipchain.report.comparison.page import comparison_page
+from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
+from ipchain.report.comparison.data import ComparisonPageData
+from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE, is_comparison
+from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, RunData
-from ipchain.report.data.stored import completed, completed_ledgers
-from ipchain.report.folder import on_this_computer
-from ipchain.report.page.ledgers import ledgers_page
-from ipchain.report.page.render import page
+from ipchain.report.data.stored import backfill_ledgers_data, backfill_run_data
+from ipchain.report.folder import translate_os_errors
+from ipchain.report.page.ledgers import render_ledgers_page
+from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import Reader
 from ipchain.report.result_folder import ResultFolder
 from ipchain.sentences.catalogue import Language
 from ipchain.version import code_sha256
 
-USUAL_READER: Final[Reader] = "member"
+DEFAULT_READER: Final[Reader] = "member"
 
-_PageData = ComparisonShown | ledgers.LedgersData | RunData
+_PageData = ComparisonPageData | ledgers.LedgersData | RunData
 
 
 def write_page_again(path: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
@@ -37,9 +37,9 @@ def write_page_again(path: Path, language: Language | None, reader: Reader, into
     folder = ResultFolder(path)
     data: _PageData
     if is_comparison(path):
-        data_file = SHOWN
-        data = folder.json(data_file, ComparisonShown)
-        reader = USUAL_READER
+        data_file = COMPARISON_PAGE_DATA_FILE
+        data = folder.json(data_file, ComparisonPageData)
+        reader = DEFAULT_READER
     elif (path / ledgers.FILE).is_file():
         data_file = ledgers.FILE
         data = folder.json(data_file, ledgers.LedgersData)
@@ -51,16 +51,16 @@ def write_page_again(path: Path, language: Language | None, reader: Reader, into
 
     def render(data_file: str, data: _PageData) -> bytes:
         match data:
-            case ComparisonShown() if (path / ADVICE).is_file():
-                return advice_page(folder.json(ADVICE, Advice), page_language)
-            case ComparisonShown():
-                return comparison_page(data, page_language)
+            case ComparisonPageData() if (path / ADVICE_JSON).is_file():
+                return render_advice_page(folder.json(ADVICE_JSON, Advice), page_language)
+            case ComparisonPageData():
+                return render_comparison_page(data, page_language)
             case ledgers.LedgersData():
                 linked_page_name = None if into else page_name
-                return ledgers_page(completed_ledgers(data, path), page_language, reader, linked_page_name)
+                return render_ledgers_page(backfill_ledgers_data(data, path), page_language, reader, linked_page_name)
             case _:
                 run_folder = (path / data_file).parents[1]
-                return page(completed(data, run_folder), page_language, reader)
+                return render_run_page(backfill_run_data(data, run_folder), page_language, reader)
 
     def write(data_file: str, data: _PageData, destination: Path) -> None:
         try:
@@ -70,7 +70,7 @@ def write_page_again(path: Path, language: Language | None, reader: Reader, into
             if data_file == FILE and folder.checksums.code_sha256 == code_sha256():
                 raise
             raise folder.invalid(data_file, "its contents are invalid") from error
-        with on_this_computer(destination, "another file with --output"):
+        with translate_os_errors(destination, "another file with --output"):
             if data_file == ledgers.FILE:
                 destination.parent.mkdir(parents=True, exist_ok=True)
             destination.write_bytes(content)
@@ -90,6 +90,6 @@ def _choose_page_name(language: Language, original_language: Language, reader: R
     components = ["report"]
     if language != original_language:
         components.append(language)
-    if reader != USUAL_READER:
+    if reader != DEFAULT_READER:
         components.append(reader)
     return ".".join((*components, "html"))

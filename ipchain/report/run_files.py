@@ -12,41 +12,52 @@ from typing import Any, Final
 
 from msgspec import Struct, json
 
-from ipchain.answers.causes import Causes, causes_of
+from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.diagram.model import Diagram
 from ipchain.encoding import encode
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.explanation import explanation
+from ipchain.experiment.explanation import explain_violation
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
-from ipchain.plugins.mistakes import not_repeatable
-from ipchain.plugins.plugin import register
+from ipchain.plugins.mistakes import make_nondeterminism_error
+from ipchain.plugins.plugin import register_plugins
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, collect_run_data
-from ipchain.report.folder import INPUTS, PAGE, PARSED_REGISTERS, SUMMARY, Contents, Outcome, PlaceTaken, write_at
-from ipchain.report.folder_names import RunIdentity, place_for
-from ipchain.report.junit import Suite, junit
-from ipchain.report.markdown import sheet
-from ipchain.report.page.render import page
-from ipchain.report.provenance import Invocation, with_provenance
-from ipchain.report.summary import Summary, made_from, summarise
+from ipchain.report.folder import (
+    INPUTS,
+    PAGE,
+    PARSED_REGISTERS,
+    SUMMARY,
+    FolderContents,
+    PlaceTaken,
+    WriteOutcome,
+    write_folder,
+)
+from ipchain.report.folder_names import RunIdentity, choose_folder
+from ipchain.report.junit import JUnitSuite, format_junit
+from ipchain.report.markdown import format_run_markdown
+from ipchain.report.page.render import render_run_page
+from ipchain.report.provenance import Invocation, append_provenance
+from ipchain.report.summary import Summary, collect_run_inputs, summarise
 from ipchain.scenario.data.parsed_registers import ParsedRegister, encode_registers
-from ipchain.scenario.describing.writer import dump_resolved_yaml, kept_beside, kept_source
-from ipchain.scenario.loader import cells_of
+from ipchain.scenario.describing.writer import dump_resolved_yaml, list_files_to_store, select_source_to_store
+from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.sentences.catalogue import ENGLISH, Language, or_english
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english
+from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import code_sha256
 
 FORMAT: Final = "ipchain.ledger/1"
 _NOTE: Final = "Simulated, no legal effect."
 
 
-def ledger_lines(office: OfficeId, scenario: str, copy: Iterable[BlockRecord], same_as: str = "") -> Iterator[bytes]:
+def encode_ledger_copy(
+    office: OfficeId, scenario: str, copy: Iterable[BlockRecord], same_as: str = ""
+) -> Iterator[bytes]:
     """Encode one office's copy of the ledger as JSON lines. `scenario` names the network that the signatures are for.
 
     If `same_as` names another office, only the header line is written: that office's file begins with the same blocks.
@@ -104,18 +115,18 @@ def _encode_line(values: dict[str, Any]) -> bytes:
     return json.encode(values) + b"\n"
 
 
-class Filed(Struct, frozen=True):
+class WrittenRun(Struct, frozen=True):
     """A run whose folder has been written."""
 
     folder: Path
-    outcome: Outcome
+    outcome: WriteOutcome
     summary: Summary
     language: Language = ENGLISH
     diagram: Diagram | None = None
 
 
 @gc_paused()
-def file_run(
+def write_run_folder(
     result: Result,
     runs: Path,
     invocation: Invocation,
@@ -123,23 +134,23 @@ def file_run(
     keep_trace: bool,
     language: Language | None = None,
     causes: Causes | None = None,
-) -> Filed:
+) -> WrittenRun:
     """Write the run's folder below `runs` atomically. `language` is the page's; None means the scenario's.
 
     Raises ComputerError. Raises InvariantViolation, after writing, if the same code and inputs gave another trace
     before. If a bug prevents the page, all other files and the trace are written before the error propagates.
     """
-    register(result.scenario.plugins)
-    language = language or or_english(result.scenario.language)
+    register_plugins(result.scenario.plugins)
+    language = language or language_or_english(result.scenario.language)
     resolved_yaml = dump_resolved_yaml(result.scenario).encode()
-    origin = made_from(result, resolved_yaml)
-    inputs = {INPUTS + name: hashlib.sha256(raw).hexdigest() for name, raw in kept_beside(result.scenario)}
+    origin = collect_run_inputs(result, resolved_yaml)
+    inputs = {INPUTS + name: hashlib.sha256(raw).hexdigest() for name, raw in list_files_to_store(result.scenario)}
     identity = RunIdentity(origin, result.digest, result.complete, code_sha256(), inputs)
 
     run = RunFacts(result)
-    causes = causes or causes_of(run)
+    causes = causes or find_all_causes(run)
     while True:
-        target = place_for(runs, result.scenario.name, result.seed, identity.replaces)
+        target = choose_folder(runs, result.scenario.name, result.seed, identity.replaces)
         differs = identity.differs(target.passed)
         contradicts_earlier_run = any(map(identity.contradicts, target.passed))
         summary = summarise(result, origin, differs, run, causes)
@@ -147,7 +158,7 @@ def file_run(
         needs_trace = keep_trace or page_error is not None
         files = _list_run_files(result, summary, resolved_yaml, pages, language, keep_trace=needs_trace)
         try:
-            outcome = write_at(target, with_provenance(files, invocation, result.scenario, result.digest))
+            outcome = write_folder(target, append_provenance(files, invocation, result.scenario, result.digest))
         except PlaceTaken:
             continue  # another process took the folder's name
 
@@ -155,11 +166,11 @@ def file_run(
             page_error.add_note(f"Everything but the page of this run is in {target.folder}.")
             raise page_error
         if contradicts_earlier_run and result.scenario.plugins:
-            raise not_repeatable(result.seed)
+            raise make_nondeterminism_error(result.seed)
         if contradicts_earlier_run:
             invariant = "run.same-seed-same-trace"
             raise InvariantViolation(invariant, seed=result.seed, folder=str(target.folder), differs=differs)
-        return Filed(target.folder, outcome, summary, language, diagram)
+        return WrittenRun(target.folder, outcome, summary, language, diagram)
 
 
 def _try_render_pages(
@@ -167,7 +178,7 @@ def _try_render_pages(
 ) -> tuple[dict[str, bytes], Diagram | None, Exception | None]:
     """Return the pages and their data by file name, the diagram of a violation, and the error if rendering failed."""
     try:
-        diagram = explanation(run.result)
+        diagram = explain_violation(run.result)
         render = _render_several_ledgers if run.parts else _render_single_ledger
         return render(run, summary, language, diagram), diagram, None
     except Exception as error:  # noqa: BLE001 - the caller raises it once the other files are saved
@@ -178,22 +189,22 @@ def _render_single_ledger(
     run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None
 ) -> dict[str, bytes]:
     data = collect_run_data(run.result, summary, language, run, diagram)
-    return {PAGE: page(data, language), FILE: as_json(data, indented=False)}
+    return {PAGE: render_run_page(data, language), FILE: encode_json_file(data, indented=False)}
 
 
 def _render_several_ledgers(
     run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None
 ) -> dict[str, bytes]:
     """Render the overview page, and below `ledgers/` the page and the summary of each ledger."""
-    from ipchain.report.page.ledgers import ledgers_page  # noqa: PLC0415 - one ledger does not need it
+    from ipchain.report.page.ledgers import render_ledgers_page  # noqa: PLC0415 - one ledger does not need it
 
     data = ledgers.collect_ledgers_data(run, summary, language, diagram)
-    pages = {PAGE: ledgers_page(data, language), ledgers.FILE: ledgers.as_json(data)}
+    pages = {PAGE: render_ledgers_page(data, language), ledgers.FILE: ledgers.encode_ledgers_data(data)}
     for name, ledger_run in run.parts.items():
         ledger_summary = summarise(ledger_run.result, summary.made_from, None, ledger_run)
         ledger_diagram = diagram if diagram and diagram.ledger == name else None
         files = _render_single_ledger(ledger_run, ledger_summary, language, ledger_diagram)
-        files[SUMMARY] = as_json(ledger_summary)
+        files[SUMMARY] = encode_json_file(ledger_summary)
         pages |= {f"{ledgers.FOLDER}/{name}/{file}": content for file, content in files.items()}
     return pages
 
@@ -206,15 +217,15 @@ def _list_run_files(
     language: Language,
     *,
     keep_trace: bool,
-) -> Contents:
+) -> FolderContents:
     scenario = result.scenario
     scenario_file = PurePath(scenario.path).name
     for name, content in pages.items():
         yield name, (content,)
-    yield SUMMARY, (as_json(summary),)
-    yield "summary.md", (sheet(summary, scenario_file, language).encode(),)
-    yield "junit.xml", (junit((Suite(summary, scenario_file),)),)
-    yield from scenario_files(scenario, resolved_yaml)
+    yield SUMMARY, (encode_json_file(summary),)
+    yield "summary.md", (format_run_markdown(summary, scenario_file, language).encode(),)
+    yield "junit.xml", (format_junit((JUnitSuite(summary, scenario_file),)),)
+    yield from list_scenario_files(scenario, resolved_yaml)
 
     for ledger_result in (result, *result.parts.values()):
         ledger_name = ledger_result.scenario.ledger
@@ -224,7 +235,7 @@ def _list_run_files(
             yield f"{folder}data/events.jsonl", ledger_result.trace.journal_chunks()
         for office, blocks in sorted(ledger_result.ledgers.items()):
             same_as = _find_covering_office(office, ledger_result.ledgers) if ledger_result.trace.is_short else ""
-            yield f"{folder}ledger/{office}.jsonl", ledger_lines(office, network, blocks, same_as)
+            yield f"{folder}ledger/{office}.jsonl", encode_ledger_copy(office, network, blocks, same_as)
 
 
 def _find_covering_office(office: OfficeId, copies: Mapping[OfficeId, Sequence[BlockRecord]]) -> str:
@@ -237,10 +248,10 @@ def _find_covering_office(office: OfficeId, copies: Mapping[OfficeId, Sequence[B
     return longest_office if is_prefix else ""
 
 
-def scenario_files(scenario: Scenario, resolved_yaml: bytes) -> Contents:
+def list_scenario_files(scenario: Scenario, resolved_yaml: bytes) -> FolderContents:
     """Yield the scenario as written, the files that it refers to, their parsed records, and the resolved scenario."""
-    yield "scenario.yaml", (kept_source(scenario),)
-    inputs = dict(kept_beside(scenario))
+    yield "scenario.yaml", (select_source_to_store(scenario),)
+    inputs = dict(list_files_to_store(scenario))
     for name, content in inputs.items():
         yield INPUTS + name, (content,)
     if registers := _collect_registers(scenario, inputs):
@@ -251,7 +262,7 @@ def scenario_files(scenario: Scenario, resolved_yaml: bytes) -> Contents:
 def _collect_registers(scenario: Scenario, stored_files: Container[str]) -> list[ParsedRegister]:
     """Collect the parsed registers of all cells. Those of a file that may be confidential are withheld with it."""
     registers = {}
-    for cell in cells_of(scenario, allow_large=True):
+    for cell in load_all_cells(scenario, allow_large=True):
         for parsed in cell.parsed_registers:
             if all(name in stored_files for name, _ in parsed.source.files_sha256):
                 registers[parsed.source] = parsed

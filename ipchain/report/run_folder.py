@@ -19,17 +19,17 @@ from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.summary import Summary
 from ipchain.scenario.files import NO_CODE, ScenarioText
-from ipchain.scenario.loader import cell_of, load_as_played, load_text, text_of
+from ipchain.scenario.loader import load_as_recorded, load_cell, load_text, to_scenario_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario.reading.repair import repaired_tree
-from ipchain.scenario.sections.comparison import CellCoordinates
-from ipchain.scenario.settings import data_of
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.sections.cells import CellCoordinates
+from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import MapNode, Node
-from ipchain.scenario.yaml.writing import one_line
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario.yaml.writing import format_inline_yaml
+from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.trace import Event
-from ipchain.trace.copies import with_entries
+from ipchain.trace.copies import restore_entries
 from ipchain.trace.events import KINDS
 from ipchain.version import code_sha256
 
@@ -61,7 +61,7 @@ def read_run(folder: Path, *, reads_holdings: bool = True) -> SavedRun:
 
     ledger_runs = {}
     if scenario.ledgers:
-        for ledger_scenario in ledgers_of(with_chaos(scenario)):
+        for ledger_scenario in split_by_ledger(expand_random_faults(scenario)):
             subfolder = f"ledgers/{ledger_scenario.ledger}/"
             ledger_summary = files.json(subfolder + SUMMARY, Summary)
             ledger_runs[ledger_scenario.ledger] = SavedRun(ledger_summary, ledger_scenario, read_events(subfolder))
@@ -77,25 +77,25 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
         file,
         files.read(file, bytes),
         files.inputs(),
-        old_readings(files),
+        list_legacy_overrides(files),
         allow_large=True,
         reads_holdings=reads_holdings,
         stored_registers=files.stored_registers() if reads_holdings else b"",
     )
     try:
-        return load_as_played(text)
+        return load_as_recorded(text)
     except ScenarioError as error:
         message = error.problems[0].message
         hint = f"; copy that file into {folder / INPUTS}" if "carried" in message else ""
         raise DamagedRun(f"{folder / file} cannot be loaded: {message}{hint}") from error
 
 
-def old_readings(files: ResultFolder) -> tuple[str, ...]:
+def list_legacy_overrides(files: ResultFolder) -> tuple[str, ...]:
     """List the overrides that make the register files of a run of version 0.1 or 0.2 parse as they did then."""
     text = files.read("scenario.resolved.yaml", bytes)
     if b"holdings:" not in text or not files.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
         return ()
-    return tuple(_find_legacy_overrides(repaired_tree(text, "stored", allow_large=True).tree, ""))
+    return tuple(_find_legacy_overrides(parse_with_repairs(text, "stored", allow_large=True).tree, ""))
 
 
 def _find_legacy_overrides(node: Node | None, path: str) -> Iterator[str]:
@@ -103,14 +103,14 @@ def _find_legacy_overrides(node: Node | None, path: str) -> Iterator[str]:
     entries = node.entries if isinstance(node, MapNode) else ()
     if node and re.fullmatch(r"holdings|variants\.(?:holdings\.[^.]+|[^.]+\.[^.]+\.holdings)", path):
         # The author's own file may have the short form, which takes no further key.
-        yield f"{path}={one_line(data_of(node))}"
+        yield f"{path}={format_inline_yaml(strip_positions(node))}"
         yield from (f"{path}.{entry.key.text}.old_reading=yes" for entry in entries)
         return
     for entry in entries:
         yield from _find_legacy_overrides(entry.value, f"{path}.{entry.key.text}".removeprefix("."))
 
 
-def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: CellCoordinates) -> Scenario:
+def load_scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: CellCoordinates) -> Scenario:
     """Load the stored scenario to run it again. Raises DamagedRun, and ScenarioError without --allow-code."""
     files = ResultFolder(folder)
     source = files.read("scenario.yaml", bytes)
@@ -121,7 +121,7 @@ def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell
         text = ScenarioText(name, provenance.scenario_path, source, files.inputs(), overrides, allow_large=True)
         text = replace(text, stored_registers=files.stored_registers())
         try:
-            return cell_of(text, cell) if cell else load_text(text)
+            return load_cell(text, cell) if cell else load_text(text)
         except ScenarioError:
             pass  # it extends a file with a confidential text, which is not stored
 
@@ -129,7 +129,7 @@ def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell
     if not scenario.plugins:
         return scenario
     # Reading a run loads no plugins, but running it needs them.
-    return load_text(replace(text_of(scenario, allow_large=True), code=NO_CODE))
+    return load_text(replace(to_scenario_text(scenario, allow_large=True), code=NO_CODE))
 
 
 def read_summary(folder: Path) -> Summary:
@@ -145,7 +145,7 @@ def _decode_events(raw: bytes) -> list[tuple[Micros, Event]]:
     timestamp_decoder = msgspec.json.Decoder(_Timestamp)
     event_decoder = _get_event_decoder()
     timed_events = ((timestamp_decoder.decode(line).at, event_decoder.decode(line)) for line in raw.splitlines())
-    return list(with_entries(timed_events))
+    return list(restore_entries(timed_events))
 
 
 @cache

@@ -8,16 +8,17 @@ from typing import Final
 
 import msgspec
 
-from ipchain.experiment.facts.run_facts import Ballot, Motion, RunFacts
+from ipchain.experiment.facts.records import Ballot, Motion
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.stored import stored_facts
-from ipchain.report.figure_columns import new_ones_last
-from ipchain.report.office_tables import offices_table, series_table
-from ipchain.report.register_tables import REGISTER_TABLES
+from ipchain.report.data.stored import restore_facts
+from ipchain.report.figure_columns import sort_metric_columns
+from ipchain.report.office_tables import build_offices_table, build_series_table
+from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
 from ipchain.report.run_folder import SavedRun
 from ipchain.report.summary import Summary
-from ipchain.report.tables import Column, Table, Value, of_ledgers
-from ipchain.scenario.sections.steps import ENTERS_NOTHING
+from ipchain.report.tables import Column, Table, Value, merge_ledger_tables
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import Requested
 
 _VOTE_COLUMNS = (
@@ -49,7 +50,7 @@ _DECISION_COLUMNS = (
 )
 
 
-def votes_table(run: RunFacts) -> Table:
+def build_votes_table(run: RunFacts) -> Table:
     """Build a table with one row for each ballot, accepted or refused, in ledger order."""
     weights_by_motion = {name: dict(motion.opened.entitled) for name, motion in run.motions.items()}
 
@@ -61,7 +62,7 @@ def votes_table(run: RunFacts) -> Table:
     return Table("votes", "ballot", _VOTE_COLUMNS, tuple(map(build_row, run.ballots)))
 
 
-def decisions_table(run: RunFacts) -> Table:
+def build_decisions_table(run: RunFacts) -> Table:
     """Build a table with one row for each motion that was opened, in ledger order."""
     return Table("decisions", "decision", _DECISION_COLUMNS, tuple(map(_build_decision_row, run.motions.values())))
 
@@ -81,7 +82,7 @@ def _build_decision_row(motion: Motion) -> tuple[Value, ...]:
     return *proposal, *result, *vote_counts, entitled_votes, motion.in_force_from
 
 
-NEEDS_EVENTS: Final = ("requests", "events", "series", "offices", "votes", "decisions")
+TABLES_NEEDING_EVENTS: Final = ("requests", "events", "series", "offices", "votes", "decisions")
 """The tables that cannot be built for a run whose events were not kept."""
 
 _REQUEST_COLUMNS = (
@@ -140,34 +141,43 @@ _CHECK_COLUMNS = (
 )
 
 
-def run_tables(saved_run: SavedRun) -> tuple[Table, ...]:
+def build_saved_run_tables(saved_run: SavedRun) -> tuple[Table, ...]:
     """Build all tables of a stored run, in the documented order. Without events, only `runs` and `expectations`."""
-    return tables_of(saved_run.summary, stored_facts(saved_run))
+    return build_run_tables(saved_run.summary, restore_facts(saved_run))
 
 
-def tables_of(summary: Summary, run: RunFacts | None) -> tuple[Table, ...]:
+def build_run_tables(summary: Summary, run: RunFacts | None) -> tuple[Table, ...]:
     """Build all tables of a run from its summary and facts. `run` is None if the events were not kept."""
     if not run:
-        return runs_table(summary), expectations_table(summary)
+        return build_runs_table(summary), build_expectations_table(summary)
 
-    builders = (requests_table, events_table, series_table, offices_table, votes_table, decisions_table)
-    event_tables = [on_every_ledger(build_table, run) for build_table in builders]
+    builders = (
+        build_requests_table,
+        build_events_table,
+        build_series_table,
+        build_offices_table,
+        build_votes_table,
+        build_decisions_table,
+    )
+    event_tables = [build_table_across_ledgers(build_table, run) for build_table in builders]
     if run.parts:
-        event_tables.append(packets_table(run))
-    register_tables = (build_table(run.registers.extracts, run.registers.names) for build_table in REGISTER_TABLES)
-    return runs_table(summary), *event_tables, expectations_table(summary), *register_tables
+        event_tables.append(build_packets_table(run))
+    register_tables = (
+        build_table(run.registers.extracts, run.registers.names) for build_table in REGISTER_TABLE_BUILDERS
+    )
+    return build_runs_table(summary), *event_tables, build_expectations_table(summary), *register_tables
 
 
-def on_every_ledger(build_table: Callable[[RunFacts], Table], run: RunFacts) -> Table:
+def build_table_across_ledgers(build_table: Callable[[RunFacts], Table], run: RunFacts) -> Table:
     """Build a table with the rows of all ledgers of the run. The events table also has the events between ledgers."""
     if not run.parts:
         return build_table(run)
-    between_ledgers = {"": run} if build_table is events_table else {}
+    between_ledgers = {"": run} if build_table is build_events_table else {}
     facts_by_ledger = between_ledgers | run.parts
-    return of_ledgers({name: build_table(facts) for name, facts in facts_by_ledger.items()})
+    return merge_ledger_tables({name: build_table(facts) for name, facts in facts_by_ledger.items()})
 
 
-def packets_table(run: RunFacts) -> Table:
+def build_packets_table(run: RunFacts) -> Table:
     """Build a table with one row for each packet between ledgers, in the order of sending."""
     links = {link.id: link for link in run.scenario.links}
     rows: list[tuple[Value, ...]] = []
@@ -177,7 +187,7 @@ def packets_table(run: RunFacts) -> Table:
             (
                 packet.link,
                 journey.sender,
-                links[packet.link].peer_of(journey.sender),
+                links[packet.link].get_peer(journey.sender),
                 packet.number,
                 packet.kind,
                 packet.reference,
@@ -194,7 +204,7 @@ def packets_table(run: RunFacts) -> Table:
     return Table("packets", "packet", _PACKET_COLUMNS, tuple(rows))
 
 
-def runs_table(summary: Summary) -> Table:
+def build_runs_table(summary: Summary) -> Table:
     """Build a table with a single row: the run, its verdict and all metrics."""
     origin = summary.made_from
     metrics = {
@@ -202,7 +212,7 @@ def runs_table(summary: Summary) -> Table:
         for metric in summary.metrics
         for stat, value in metric.stats.items()
     }
-    metrics = {name: metrics[name] for name in new_ones_last(metrics)}
+    metrics = {name: metrics[name] for name in sort_metric_columns(metrics)}
 
     columns = (
         Column("scenario", "text", "name of the scenario"),
@@ -227,12 +237,12 @@ def runs_table(summary: Summary) -> Table:
     return Table("runs", "run", columns, (row,))
 
 
-def requests_table(run: RunFacts) -> Table:
+def build_requests_table(run: RunFacts) -> Table:
     """Build a table with one row for each request of a step or of background load, in the order of submission."""
     submitted: dict[tuple[OfficeId, str], tuple[Micros, Requested]] = {}
     for now, event in run.events(Requested):
         submitted.setdefault((event.office, event.request), (now, event))
-    ledger_requests = [key for key, (_, event) in submitted.items() if event.verb not in ENTERS_NOTHING]
+    ledger_requests = [key for key, (_, event) in submitted.items() if event.verb not in VERBS_WITHOUT_ENTRY]
     timings = dict(zip(ledger_requests, run.timings, strict=True))
 
     rows: list[tuple[Value, ...]] = []
@@ -249,7 +259,7 @@ def requests_table(run: RunFacts) -> Table:
     return Table("requests", "request", _REQUEST_COLUMNS, tuple(rows))
 
 
-def events_table(run: RunFacts) -> Table:
+def build_events_table(run: RunFacts) -> Table:
     """Build a table with one row for each event, in order: the common fields, and the complete event as JSON."""
     encode = msgspec.json.Encoder().encode
     rows: list[tuple[Value, ...]] = []
@@ -271,7 +281,7 @@ def events_table(run: RunFacts) -> Table:
     return Table("events", "event", _EVENT_COLUMNS, tuple(rows))
 
 
-def expectations_table(summary: Summary) -> Table:
+def build_expectations_table(summary: Summary) -> Table:
     """Build a table with one row for each check of the run."""
     rows = tuple(
         (

@@ -13,46 +13,56 @@ import msgspec
 from msgspec import Meta, Struct
 
 from ipchain.answers.causes import Causes
-from ipchain.answers.compose import answer_of, draft_of
+from ipchain.answers.compose import build_answer, build_draft
 from ipchain.answers.model import Answer
-from ipchain.checkers.consensus.lost_votes import LostVote, lost_vote_notices
-from ipchain.checkers.ledger.true_dates import skip_notices
+from ipchain.checkers.consensus.lost_votes import LostVote, describe_lost_votes
+from ipchain.checkers.ledger.true_dates import describe_skipped_time
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.facts.run_facts import RunFacts, StepResult
+from ipchain.experiment.facts.records import StepResult
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
 from ipchain.names import Micros
-from ipchain.report.costs import cost_remarks
-from ipchain.report.link_summary import LedgerRun, LinkMeasured, links_measured
+from ipchain.report.costs import describe_costs
+from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
 from ipchain.report.measures import MeasureLine, describe_measures
 from ipchain.report.metric_summary import Measured as Measured  # noqa: PLC0414 - part of this contract
-from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, fits_measured, registry_measured
+from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, measure_fits, measure_registry
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
-from ipchain.scenario.completing.guarantees import byzantine_offices, is_within_fault_bound, links_promise
-from ipchain.scenario.describing.writer import kept_source
+from ipchain.scenario.completing.guarantees import (
+    are_links_within_fault_bound,
+    find_byzantine_offices,
+    is_within_fault_bound,
+)
+from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models, validators_in_words
+from ipchain.scenario.parts import (
+    describe_tolerance_by_ledger,
+    describe_validators,
+    format_consensus_models,
+    split_by_ledger,
+)
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.steps import Step
 from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.sentences.models import BEYOND, KEYS_BEYOND, NOBODY_LIED, model_caution
+from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND, NO_BYZANTINE_OFFICE, describe_model_caution
 from ipchain.sentences.sentence import Section
 from ipchain.trace import QuietSkipped
 from ipchain.version import VERSION
 
 FORMAT: Final = "ipchain.summary/1"
-FORMAT_OF_SEVERAL: Final = "ipchain.summaries/1"
-SIMULATED: Final = "Simulated, no legal effect."
-TERRITORIAL: Final = Section("ledgers")["territorial"]
-LIVE: Final = "Live, not reproducible bit by bit; invented requests, no legal effect."
+BATCH_FORMAT: Final = "ipchain.summaries/1"
+SIMULATED_NOTE: Final = "Simulated, no legal effect."
+TERRITORIAL_NOTE: Final = Section("ledgers")["territorial"]
+LIVE_NOTE: Final = "Live, not reproducible bit by bit; invented requests, no legal effect."
 
 CheckWord = Literal["holds", "does-not-hold", "not-tested"]
 VerdictWord = Literal[CheckWord, "nothing-to-judge"]
 
-WORDS: Final[dict[Finding, CheckWord]] = {
+WORD_BY_FINDING: Final[dict[Finding, CheckWord]] = {
     Finding.HOLDS: "holds",
     Finding.DOES_NOT_HOLD: "does-not-hold",
     Finding.NOT_TESTED: "not-tested",
@@ -93,15 +103,15 @@ class Evidence(Struct, frozen=True):
     event: Annotated[dict[str, Any], Meta(description="as in data/events.jsonl; see 'ipchain schema events'")]
 
 
-BREAKABLE: Final = frozenset({"always", "never"})
+INVARIANT_CHECK_KINDS: Final = frozenset({"always", "never"})
 """The kinds of check that fail when a guarantee is violated. A check of the kind `violates` holds in that case."""
 
 
-def shows_a_break(kind: str, verdict: CheckWord) -> bool:
+def shows_violation(kind: str, verdict: CheckWord) -> bool:
     """Return whether a check saw a guarantee violated, even if the overall verdict does not depend on it."""
     if kind == "violates":
         return verdict == "holds"
-    return kind in BREAKABLE and verdict == "does-not-hold"
+    return kind in INVARIANT_CHECK_KINDS and verdict == "does-not-hold"
 
 
 class Judged(Struct, frozen=True, kw_only=True):
@@ -231,7 +241,7 @@ class Summary(Struct, frozen=True, kw_only=True):
         """The ids of the guarantees that were violated without failing the run."""
         if self.verdict == "does-not-hold":
             return ()
-        return tuple(check.id for check in self.checks if shows_a_break(check.kind, check.verdict))
+        return tuple(check.id for check in self.checks if shows_violation(check.kind, check.verdict))
 
 
 class Summaries(Struct, frozen=True, kw_only=True):
@@ -243,14 +253,14 @@ class Summaries(Struct, frozen=True, kw_only=True):
     runs: tuple[Summary, ...]
 
 
-def made_from(result: Result, resolved: bytes) -> MadeFrom:
+def collect_run_inputs(result: Result, resolved: bytes) -> MadeFrom:
     """Collect the inputs that determine this run. `resolved` is the content of scenario.resolved.yaml."""
     scenario = result.scenario
     return MadeFrom(
         scenario=scenario.name,
         seed=scenario.seed,
         overrides=scenario.overrides,
-        scenario_sha256=hashlib.sha256(kept_source(scenario)).hexdigest(),
+        scenario_sha256=hashlib.sha256(select_source_to_store(scenario)).hexdigest(),
         resolved_sha256=hashlib.sha256(resolved).hexdigest(),
         transport="simulated" if result.live is None else result.live.transport,
         signatures=result.signatures,
@@ -260,20 +270,20 @@ def made_from(result: Result, resolved: bytes) -> MadeFrom:
     )
 
 
-def note_of(scenarios: Iterable[Scenario], *, is_live: bool) -> str:
+def build_disclaimer(scenarios: Iterable[Scenario], *, is_live: bool) -> str:
     """Build the disclaimer that ends every report of these scenarios."""
-    disclaimer = LIVE if is_live else SIMULATED
+    disclaimer = LIVE_NOTE if is_live else SIMULATED_NOTE
     moves_title = any(step.verb == "move" for scenario in scenarios for step in scenario.whole.steps)
-    return f"{disclaimer} {TERRITORIAL}" if moves_title else disclaimer
+    return f"{disclaimer} {TERRITORIAL_NOTE}" if moves_title else disclaimer
 
 
 def _list_ledger_cautions(scenario: Scenario) -> tuple[str, ...]:
     """List the consensus model's cautions, and whether the run stayed within its assumptions about Byzantine faults."""
     model_name = scenario.consensus.name
-    cautions = model_caution(model_name), *validators_in_words(scenario)
+    cautions = describe_model_caution(model_name), *describe_validators(scenario)
     if not is_within_fault_bound(scenario):
-        return *cautions, BEYOND
-    return cautions if MODELS[model_name].trust == "may lie" else (*cautions, NOBODY_LIED)
+        return *cautions, BEYOND_FAULT_BOUND
+    return cautions if MODELS[model_name].trust == "may lie" else (*cautions, NO_BYZANTINE_OFFICE)
 
 
 def _merge_cautions(ledgers: Sequence[Scenario]) -> tuple[str, ...]:
@@ -283,13 +293,13 @@ def _merge_cautions(ledgers: Sequence[Scenario]) -> tuple[str, ...]:
     has_several_ledgers = len(ledgers) > 1
 
     has_byzantine_signers = any(isinstance(fault.what, RelayFault) and fault.what.signers for fault in scenario.faults)
-    if has_byzantine_signers or (has_several_ledgers and any(map(byzantine_offices, ledgers))):
-        cautions.pop(NOBODY_LIED, None)
-    if has_several_ledgers and not links_promise(scenario):
-        cautions[KEYS_BEYOND] = None
+    if has_byzantine_signers or (has_several_ledgers and any(map(find_byzantine_offices, ledgers))):
+        cautions.pop(NO_BYZANTINE_OFFICE, None)
+    if has_several_ledgers and not are_links_within_fault_bound(scenario):
+        cautions[BEYOND_LINK_BOUND] = None
 
     # The cautions about the fault bound come last.
-    sorted_cautions = sorted(cautions, key=lambda caution: caution in {BEYOND, NOBODY_LIED})
+    sorted_cautions = sorted(cautions, key=lambda caution: caution in {BEYOND_FAULT_BOUND, NO_BYZANTINE_OFFICE})
     return tuple(map(str, sorted_cautions))
 
 
@@ -300,7 +310,7 @@ def _summarise_ledger(result: Result) -> LedgerRun:
         offices=tuple(office.code for office in scenario.offices),
         model=scenario.consensus.name,
         governance=scenario.governance.model,
-        verdict=WORDS[result.finding] if result.verdicts else "nothing-to-judge",
+        verdict=WORD_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
         trace_sha256=result.digest,
         metrics=tuple(map(_summarise_metric, result.measurements)),
     )
@@ -313,40 +323,40 @@ def summarise(
     """Summarise a run. Equal arguments give equal bytes. Pass `run` and `causes` if they are already computed."""
     run = run or RunFacts(result)
     scenario = result.scenario
-    ledger_scenarios = ledgers_of(scenario)
+    ledger_scenarios = split_by_ledger(scenario)
     expectation_findings = [verdict.finding for verdict in result.verdicts if not verdict.built_in]
     ledger_runs = run.parts.values() or (run,)
     lost_vote_messages = (
         notice
         for ledger in ledger_runs
-        for notice in lost_vote_notices(ledger.scenario, ledger.trace, ledger.lost_votes)
+        for notice in describe_lost_votes(ledger.scenario, ledger.trace, ledger.lost_votes)
     )
     first_ledger = next(iter(result.parts.values()), result)
     skipped_us = _sum_skipped_time(first_ledger)  # all ledgers of a run skip together
-    draft = draft_of(run)
-    answer = answer_of(run, causes, draft)
+    draft = build_draft(run)
+    answer = build_answer(run, causes, draft)
 
     return Summary(
         schema=FORMAT,
-        note=note_of((result.scenario,), is_live=result.live is not None),
+        note=build_disclaimer((result.scenario,), is_live=result.live is not None),
         title=scenario.title,
         description=scenario.description,
         answer=answer,
         ledgers=tuple(map(_summarise_ledger, result.parts.values())),
-        links=links_measured(run),
-        fits=fits_measured(result),
-        registry=registry_measured(result),
+        links=measure_links(run),
+        fits=measure_fits(result),
+        registry=measure_registry(result),
         made_from=origin,
-        verdict=WORDS[result.finding] if result.verdicts else "nothing-to-judge",
+        verdict=WORD_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
         strict=result.strict,
         ended=result.ended,
         ended_at_us=result.ended_at_us,
         duration_us=scenario.duration_us,
         offices=tuple(office.code for office in scenario.offices),
-        model=models_of(scenario),
+        model=format_consensus_models(scenario),
         governance="+".join(ledger.governance.model for ledger in ledger_scenarios),
-        promise=promise_of_models(scenario),
-        cautions=(*_merge_cautions(ledger_scenarios), *map(str, cost_remarks(result))),
+        promise=describe_tolerance_by_ledger(scenario),
+        cautions=(*_merge_cautions(ledger_scenarios), *map(str, describe_costs(result))),
         expectations=Counts(*(expectation_findings.count(finding) for finding in Finding)),
         steps=tuple(_summarise_step(step, run.results[step.id]) for step in scenario.steps),
         checks=tuple(_summarise_check(verdict) for verdict in _sort_expectations_first(result.verdicts)),
@@ -357,7 +367,7 @@ def summarise(
         faults=tuple(_summarise_faults(run)),
         live=None if result.live is None else _summarise_lateness(result.live),
         lost_votes=tuple(vote for ledger in ledger_runs for vote in ledger.lost_votes),
-        notices=tuple(map(str, (*lost_vote_messages, *skip_notices(skipped_us, result.ended_at_us)))),
+        notices=tuple(map(str, (*lost_vote_messages, *describe_skipped_time(skipped_us, result.ended_at_us)))),
         skipped_us=skipped_us,
         timeline=build_timeline(run, draft.steps, answer.step),
         measures=describe_measures(run),
@@ -372,12 +382,12 @@ def _sum_skipped_time(ledger: Result) -> Micros | None:
     return sum(min(skip.until, ledger.ended_at_us) - now for now, skip in skips if type(skip) is QuietSkipped)
 
 
-def together(runs: Sequence[Summary]) -> Summaries:
+def combine_summaries(runs: Sequence[Summary]) -> Summaries:
     """Combine several summaries into one document, whose verdict is the worst of theirs."""
     verdicts = {run.verdict for run in runs}
     worst: VerdictWord = next((verdict for verdict in _WORST_FIRST if verdict in verdicts), "nothing-to-judge")
-    note = runs[0].note if runs else SIMULATED
-    return Summaries(schema=FORMAT_OF_SEVERAL, note=note, verdict=worst, runs=tuple(runs))
+    note = runs[0].note if runs else SIMULATED_NOTE
+    return Summaries(schema=BATCH_FORMAT, note=note, verdict=worst, runs=tuple(runs))
 
 
 def _summarise_lateness(live: LiveRun) -> PlayedLive:
@@ -399,7 +409,7 @@ def _summarise_check(verdict: Verdict) -> Judged:
         id=verdict.id,
         kind=verdict.kind,
         severity="must" if verdict.severity == "must" else "should",
-        verdict=WORDS[verdict.finding],
+        verdict=WORD_BY_FINDING[verdict.finding],
         required=str(verdict.required),
         observed=str(verdict.observed),
         checks=verdict.checks,
@@ -433,11 +443,11 @@ def _summarise_metric(measurement: Measurement) -> Measured:
         definition=measurement.definition,
         source=measurement.source,
         samples=measurement.samples,
-        stats={name: number(value) for name, value in measurement.stats.items()},
-        detail={name: number(value) for name, value in measurement.detail.items()},
+        stats={name: to_json_number(value) for name, value in measurement.stats.items()},
+        detail={name: to_json_number(value) for name, value in measurement.detail.items()},
     )
 
 
-def number(exact: Fraction) -> int | float:
+def to_json_number(exact: Fraction) -> int | float:
     """Convert a fraction to a JSON number: an integer, or the nearest double, which is the same on every machine."""
     return exact.numerator if exact.denominator == 1 else exact.numerator / exact.denominator

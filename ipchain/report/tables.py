@@ -44,7 +44,7 @@ class Table:
     rows: tuple[tuple[Value, ...], ...]
 
 
-def of_ledgers(tables: Mapping[str, Table]) -> Table:
+def merge_ledger_tables(tables: Mapping[str, Table]) -> Table:
     """Merge the same table of several ledgers into one, with the ledger's name in a last column."""
     first_table, *_ = tables.values()
     columns = (*first_table.columns, Column("ledger", "text", "empty: between the ledgers"))
@@ -52,12 +52,12 @@ def of_ledgers(tables: Mapping[str, Table]) -> Table:
     return Table(first_table.name, first_table.grain, columns, rows)
 
 
-def written(table: Table, file_format: Format) -> bytes:
+def encode_table(table: Table, file_format: Format) -> bytes:
     """Encode the table in this format. Raises ComputerError if the format needs a package that is not installed."""
     return _ENCODERS[file_format](table)
 
 
-def as_csv(table: Table) -> bytes:
+def encode_csv(table: Table) -> bytes:
     """Encode the table as CSV in UTF-8 (RFC 4180, with CRLF line endings). Missing values are empty."""
     buffer = io.StringIO(newline="")
     writer = csv.writer(buffer, lineterminator="\r\n")
@@ -66,14 +66,14 @@ def as_csv(table: Table) -> bytes:
     return buffer.getvalue().encode("utf-8", "backslashreplace")
 
 
-def as_jsonl(table: Table) -> bytes:
+def encode_jsonl(table: Table) -> bytes:
     """Encode each row as a JSON object, keyed by column name, on a line of its own."""
     names = [column.name for column in table.columns]
     encode = msgspec.json.Encoder().encode
     return b"".join(encode(dict(zip(names, row, strict=True))) + b"\n" for row in table.rows)
 
 
-def as_parquet(table: Table) -> bytes:
+def encode_parquet(table: Table) -> bytes:
     """Encode the table as Apache Parquet. Its metadata has the grain and the meaning of each column."""
     try:
         arrow = import_module("pyarrow")
@@ -109,7 +109,7 @@ def _format_csv_value(value: Value) -> str:
 
 
 _ENCODERS: Final[Mapping[Format, Callable[[Table], bytes]]] = {
-    "csv": as_csv,
-    "jsonl": as_jsonl,
-    "parquet": as_parquet,
+    "csv": encode_csv,
+    "jsonl": encode_jsonl,
+    "parquet": encode_parquet,
 }

@@ -14,20 +14,20 @@ from ipchain.diagram.model import Diagram
 from ipchain.names import Micros
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.document.blocks import Block, Hanging, Paragraph, Span
-from ipchain.report.document.terminal import BLANK, Tone, labelled
-from ipchain.report.folder import PAGE, Outcome
+from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
+from ipchain.report.folder import PAGE, WriteOutcome
 from ipchain.report.markdown import (
-    ENDED,
-    VERDICTS,
-    differences,
-    expected,
-    failed_registers,
-    headword,
-    how_played,
-    lateness,
+    EARLY_END_MESSAGES,
+    VERDICT_LABELS,
+    describe_differences,
+    describe_expectations,
+    describe_failed_registers,
+    describe_lateness,
+    describe_run_mode,
+    format_verdict,
 )
 from ipchain.report.measures import MeasureLine, name_topic
-from ipchain.report.summary import Judged, Summary, VerdictWord, shows_a_break
+from ipchain.report.summary import Judged, Summary, VerdictWord, shows_violation
 from ipchain.report.terminal_answer import (
     compute_id_width,
     format_answers,
@@ -36,7 +36,6 @@ from ipchain.report.terminal_answer import (
     format_remarks,
     format_steps,
 )
-from ipchain.report.terminal_answer import question_lines as question_lines  # noqa: PLC0414 - moved
 from ipchain.report.timeline.condense import condense
 from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal
 from ipchain.report.timeline.model import Timeline
@@ -44,26 +43,26 @@ from ipchain.scenario.model import Scenario
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import question_clause
-from ipchain.sentences.moments import format_run_time, wall
+from ipchain.sentences.moments import format_run_time, format_wall_time
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
 
-TONES: Final[dict[VerdictWord, Tone]] = {
+VERDICT_TONES: Final[dict[VerdictWord, Tone]] = {
     "holds": "good",
     "does-not-hold": "bad",
     "not-tested": "doubt",
     "nothing-to-judge": "doubt",
 }
 
-_SHORT_VERDICT_LABELS: Final[dict[VerdictWord, str]] = {**VERDICTS, "does-not-hold": "NOT HELD"}
+_SHORT_VERDICT_LABELS: Final[dict[VerdictWord, str]] = {**VERDICT_LABELS, "does-not-hold": "NOT HELD"}
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _TOPIC_WIDTH: Final = len("Interoperability")
 _MAX_TIMELINE_ROWS: Final = 20
 
 
-class ShownRun(Struct, frozen=True):
+class PrintableRun(Struct, frozen=True):
     """A finished run, with all that the terminal prints about it.
 
     `outcome` tells how its folder was written, and `reproduce` is the command that repeats it. `language` is that of
@@ -72,14 +71,16 @@ class ShownRun(Struct, frozen=True):
 
     summary: Summary
     folder: Path
-    outcome: Outcome
+    outcome: WriteOutcome
     reproduce: str
     took_us: Micros
     language: Language = ENGLISH
     diagram: Diagram | None = None
 
 
-def header(scenario: Scenario, version: str, run_mode: str = "simulated", signatures: str = "ideal") -> Paragraph:
+def format_run_header(
+    scenario: Scenario, version: str, run_mode: str = "simulated", signatures: str = "ideal"
+) -> Paragraph:
     """Describe what is run: version, transport, seed, offices, models, real signatures if any, and overrides."""
     fields = [f"ipchain {version}", run_mode, f"seed {scenario.seed}", format_count(len(scenario.offices), "office")]
     if scenario.ledgers:
@@ -92,7 +93,7 @@ def header(scenario: Scenario, version: str, run_mode: str = "simulated", signat
     return Paragraph(" · ".join(fields), "strong")
 
 
-def one_run(run: ShownRun, *, verbose: int, head: Paragraph | None = None) -> Iterator[Block]:
+def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None = None) -> Iterator[Block]:
     """Format a single run: answer, timeline, grounds, the checks that need attention (all if `verbose`), and metrics.
 
     `head` is the run's header line, which is printed after the metrics.
@@ -108,7 +109,7 @@ def one_run(run: ShownRun, *, verbose: int, head: Paragraph | None = None) -> It
     if checks:
         yield BLANK
     if run.diagram and (verbose or not run.diagram.is_expected):
-        yield from diagram_lines(run.diagram, run.language)
+        yield from format_diagram(run.diagram, run.language)
         yield BLANK
 
     yield from _format_measures(summary.measures, run.language)
@@ -118,7 +119,7 @@ def one_run(run: ShownRun, *, verbose: int, head: Paragraph | None = None) -> It
     yield from _format_closing_notes(run)
 
 
-def one_of_several(run: ShownRun, *, verbose: int, before: ShownRun | None = None) -> Iterator[Block]:
+def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun | None = None) -> Iterator[Block]:
     """Format one run of a batch briefly: its answer, its verdict, and the checks that need attention.
 
     `before` is the previous run. If it had the same scenario, grounds, refusals and remarks, they are not repeated.
@@ -126,29 +127,31 @@ def one_of_several(run: ShownRun, *, verbose: int, before: ShownRun | None = Non
     summary = run.summary
     title = f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}"
     if summary.answer is not None:
-        yield labelled(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
+        yield build_labelled_line(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
         if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):
             yield from _format_answer_details(run, summary.answer, verbose=verbose)
 
-    expectations = expected(summary, run.language)
-    yield labelled(f"{headword(summary):<16}", _choose_tone(summary), f"{title:<40} {expectations} · {run.folder}")
+    expectations = describe_expectations(summary, run.language)
+    yield build_labelled_line(
+        f"{format_verdict(summary):<16}", _choose_tone(summary), f"{title:<40} {expectations} · {run.folder}"
+    )
 
     checks = _select_checks(summary, verbose=verbose)
     yield from _format_checks(checks, verbose=verbose)
     if run.diagram and verbose:
-        yield from diagram_lines(run.diagram, run.language)
+        yield from format_diagram(run.diagram, run.language)
     yield from _format_notices(summary)
     if checks:
         yield Paragraph(f"  Reproduce: {run.reproduce}", "faint")
 
 
-def diagram_lines(diagram: Diagram, language: Language = ENGLISH) -> Iterator[Paragraph]:
+def format_diagram(diagram: Diagram, language: Language = ENGLISH) -> Iterator[Paragraph]:
     """Format the messages that led to a violation."""
     for line, tone in diagram.lines(language):
         yield Paragraph(f"  {line}", _DIAGRAM_TONES[tone])
 
 
-def failures(run: ShownRun) -> Iterator[Block]:
+def format_quiet_run(run: PrintableRun) -> Iterator[Block]:
     """Format a run for `--quiet`: nothing if it completed and holds, unless its register failed unexpectedly."""
     summary = run.summary
     warnings = [alert for alert in find_run_alerts(summary) if not alert.is_error]
@@ -156,12 +159,12 @@ def failures(run: ShownRun) -> Iterator[Block]:
     if has_passed and not warnings:
         return
 
-    yield from one_of_several(run, verbose=0)
+    yield from format_run_in_batch(run, verbose=0)
     for warning in warnings:
         yield Paragraph(f"  {warning.message}", "bad")
 
 
-def conclusion(runs: Sequence[ShownRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
+def format_conclusion(runs: Sequence[PrintableRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
     """Format the last lines of the output: the verdict and the exit code, then any failure of a register."""
     if len(runs) == 1:
         yield from _conclude_single_run(runs[0], exit_code)
@@ -169,42 +172,44 @@ def conclusion(runs: Sequence[ShownRun], verdict: VerdictWord, exit_code: int) -
         yield from _conclude_batch(runs, verdict, exit_code)
 
 
-def _conclude_single_run(run: ShownRun, exit_code: int) -> Iterator[Block]:
+def _conclude_single_run(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     summary = run.summary
-    expectations = expected(summary, run.language)
-    yield labelled(f"  {headword(summary):<14}", _choose_tone(summary), f"  {expectations} · {run.folder / PAGE}")
+    expectations = describe_expectations(summary, run.language)
+    yield build_labelled_line(
+        f"  {format_verdict(summary):<14}", _choose_tone(summary), f"  {expectations} · {run.folder / PAGE}"
+    )
     yield Paragraph(f"  Reproduce: {run.reproduce}        exit {exit_code}")
     if summary.answer is not None and summary.answer.register != "whole":
         yield Paragraph(summary.answer.sentences[0].in_language(run.language), "bad")
 
 
-def _conclude_batch(runs: Sequence[ShownRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
+def _conclude_batch(runs: Sequence[PrintableRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
     summaries = [run.summary for run in runs]
     passed_count = sum(summary.verdict == "holds" for summary in summaries)
-    register_failures = failed_registers(summaries, runs[0].language)
+    register_failures = describe_failed_registers(summaries, runs[0].language)
     label = _choose_batch_label(summaries, verdict)
 
     yield BLANK
     if register_failures:
         tally = f"the checks hold in {passed_count} of {len(runs)} runs"
-        yield labelled(f"{label:<16}", "bad", f"{tally}        exit {exit_code}")
+        yield build_labelled_line(f"{label:<16}", "bad", f"{tally}        exit {exit_code}")
         yield Paragraph(register_failures, "bad")
     else:
         tally = f"{passed_count} of {len(runs)} runs hold"
-        yield labelled(f"{label:<16}", TONES[verdict], f"{tally}        exit {exit_code}")
+        yield build_labelled_line(f"{label:<16}", VERDICT_TONES[verdict], f"{tally}        exit {exit_code}")
 
 
 def _choose_batch_label(summaries: Sequence[Summary], verdict: VerdictWord) -> str:
     """Choose the label of the overall verdict. Unless a check failed, the first failed register gives it."""
     if verdict == "does-not-hold":
-        return VERDICTS[verdict]
-    failure_labels = (headword(summary) for summary in summaries if summary.has_failed)
-    return next(failure_labels, "") or VERDICTS[verdict]
+        return VERDICT_LABELS[verdict]
+    failure_labels = (format_verdict(summary) for summary in summaries if summary.has_failed)
+    return next(failure_labels, "") or VERDICT_LABELS[verdict]
 
 
 def _choose_tone(summary: Summary) -> Tone:
     """Choose the verdict's colour. A failed register never looks like success, even if the scenario expected it."""
-    return "bad" if summary.has_failed else TONES[summary.verdict]
+    return "bad" if summary.has_failed else VERDICT_TONES[summary.verdict]
 
 
 def _end_section(blocks: Sequence[Block]) -> Sequence[Block]:
@@ -226,7 +231,7 @@ def _format_headline(answer: Answer, language: Language) -> Paragraph:
     return Paragraph(answer.text(language), "strong" if is_register_intact else "bad")
 
 
-def _format_answer_details(run: ShownRun, answer: Answer, *, verbose: int) -> Iterator[Block]:
+def _format_answer_details(run: PrintableRun, answer: Answer, *, verbose: int) -> Iterator[Block]:
     """Format the lines below the headline: the legal ground, the failed steps (all if `verbose`) and the remarks."""
     language = run.language
     yield format_labelled_text(question_clause("label-because").text(language), answer.law.in_language(language))
@@ -260,7 +265,7 @@ def _select_checks(summary: Summary, *, verbose: int) -> list[Judged]:
     """Select the checks that need attention or saw a violation, or all if `verbose`."""
     if verbose:
         return list(summary.checks)
-    return [check for check in summary.checks if check.needs_attention or shows_a_break(check.kind, check.verdict)]
+    return [check for check in summary.checks if check.needs_attention or shows_violation(check.kind, check.verdict)]
 
 
 def _format_checks(checks: Sequence[Judged], *, verbose: int, explain_failures: bool = False) -> Iterator[Block]:
@@ -275,9 +280,9 @@ def _format_checks(checks: Sequence[Judged], *, verbose: int, explain_failures: 
 
 
 def _format_check(check: Judged, id_width: int) -> Hanging:
-    is_expected_violation = check.verdict == "holds" and shows_a_break(check.kind, check.verdict)
+    is_expected_violation = check.verdict == "holds" and shows_violation(check.kind, check.verdict)
     verdict_label = "BROKE" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
-    tone = "bad" if is_expected_violation else TONES[check.verdict]
+    tone = "bad" if is_expected_violation else VERDICT_TONES[check.verdict]
     label = (Span(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.id):<{id_width}}  ")
 
     suffix = ""
@@ -298,12 +303,12 @@ def _format_measures(lines: Sequence[MeasureLine], language: Language) -> Iterat
         yield format_labelled_text(label, line.text.in_language(language), _TOPIC_WIDTH)
 
 
-def _format_duration_and_cautions(run: ShownRun, *, verbose: int) -> Hanging:
+def _format_duration_and_cautions(run: PrintableRun, *, verbose: int) -> Hanging:
     summary = run.summary
     ended_at = format_run_time(summary.ended_at_us)
     planned_duration = format_run_time(summary.duration_us)
-    extent = f"{ended_at} of {planned_duration} {how_played(summary.live)}"
-    wall_time = wall(run.took_us)
+    extent = f"{ended_at} of {planned_duration} {describe_run_mode(summary.live)}"
+    wall_time = format_wall_time(run.took_us)
 
     if verbose:
         sentence = english("ran", extent=extent, took=wall_time)
@@ -317,14 +322,14 @@ def _format_notices(summary: Summary) -> Iterator[Block]:
         yield Hanging("  ", Span(notice, "doubt"))
 
 
-def _format_closing_notes(run: ShownRun) -> Iterator[Block]:
+def _format_closing_notes(run: PrintableRun) -> Iterator[Block]:
     """Format the notices, the lag of a live run, an early end, and how the folder relates to an earlier one."""
     summary = run.summary
     yield from _format_notices(summary)
     if summary.live is not None:
-        yield Paragraph(f"  {lateness(summary.live)}", "doubt" if summary.live.was_late else "faint")
-    if summary.ended in ENDED:
-        yield Paragraph(f"  {ENDED[summary.ended]}", "doubt")
+        yield Paragraph(f"  {describe_lateness(summary.live)}", "doubt" if summary.live.was_late else "faint")
+    if summary.ended in EARLY_END_MESSAGES:
+        yield Paragraph(f"  {EARLY_END_MESSAGES[summary.ended]}", "doubt")
 
     match run.outcome:
         case "identical":
@@ -334,5 +339,5 @@ def _format_closing_notes(run: ShownRun) -> Iterator[Block]:
         case "new" | "beside":
             pass
     if summary.differs is not None:
-        difference = differences(summary.differs.what)
+        difference = describe_differences(summary.differs.what)
         yield Paragraph("  " + english("beside-run", folder=summary.differs.folder, what=difference), "faint")

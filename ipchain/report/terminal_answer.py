@@ -5,8 +5,8 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.layout import GROUNDS_SHOWN, Explained, explained, layout_of
-from ipchain.answers.model import Answer, Asked, StepLine, as_text
+from ipchain.answers.layout import GROUNDS_SHOWN, QuestionLayout, lay_out_answer, lay_out_question
+from ipchain.answers.model import Answer, Asked, StepLine, join_sentences
 from ipchain.report.document.blocks import Block, Content, Hanging, Span
 from ipchain.report.document.terminal import count_columns
 from ipchain.report.timeline.layout import STEP_TONES, list_footnotes
@@ -20,9 +20,9 @@ _MAX_ID_WIDTH: Final = 36
 _LABEL_WIDTH: Final = 8
 
 
-def question_lines(question: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
+def format_explained_question(question: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
     """Format a question, its answer, its grounds (all if `verbose`) and its causes."""
-    explanation = explained(question)
+    explanation = lay_out_question(question)
     yield from _format_question(explanation, language)
     if verbose:
         explanation = _expand_grounds(explanation)
@@ -33,7 +33,7 @@ def format_answers(answer: Answer | None, language: Language) -> Iterator[Block]
     """Format any failure of the register, then each question with its answer."""
     if answer is None:
         return
-    layout = layout_of(answer)
+    layout = lay_out_answer(answer)
     for sentence in layout.opening:
         yield Hanging("", Span(sentence.in_language(language), "bad"))
     for explanation in layout.questions:
@@ -50,7 +50,7 @@ def format_grounds(
     if answer is None:
         return
 
-    layout = layout_of(answer)
+    layout = lay_out_answer(answer)
     for question, explanation in zip(answer.questions, layout.questions, strict=True):
         if verbose:
             grounds = _expand_grounds(explanation)
@@ -91,12 +91,12 @@ def compute_id_width(ids: Iterable[str]) -> int:
     return min(_MAX_ID_WIDTH, max_length)
 
 
-def _format_question(explanation: Explained, language: Language) -> Iterator[Block]:
+def _format_question(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
     yield Hanging("", explanation.question.in_language(language))
-    yield Hanging("", Span(as_text(explanation.answer, language), "strong"))
+    yield Hanging("", Span(join_sentences(explanation.answer, language), "strong"))
 
 
-def _format_explanation(explanation: Explained, language: Language) -> Iterator[Block]:
+def _format_explanation(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
     """Format the grounds and causes. Only the first line of each group carries the group's label."""
     for group_label, texts in explanation.lines():
         for index, text in enumerate(texts):
@@ -104,7 +104,7 @@ def _format_explanation(explanation: Explained, language: Language) -> Iterator[
             yield format_labelled_text(label, text.in_language(language))
 
 
-def _expand_grounds(explanation: Explained) -> Explained:
+def _expand_grounds(explanation: QuestionLayout) -> QuestionLayout:
     """Include all grounds, followed by the ids of the steps on which the answer rests."""
     main_grounds = explanation.because[:GROUNDS_SHOWN]
     step_ids = explanation.because[GROUNDS_SHOWN:]

@@ -7,13 +7,13 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final, TextIO
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.validation.rows import Figure, Measurement, Rerun, Row, Standing
+from ipchain.experiment.validation.rows import Measurement, Progress, Quantity, Rerun, Row
 from ipchain.names import SECOND, Micros
 from ipchain.report.document.blocks import Block, Paragraph, Span, Table
-from ipchain.report.document.terminal import BLANK, Tone, aligned, labelled
-from ipchain.report.progress import periodic_lines
+from ipchain.report.document.terminal import BLANK, Tone, align_table, build_labelled_line
+from ipchain.report.progress import build_line_printer
 from ipchain.sentences.amounts import format_count
-from ipchain.sentences.moments import wall
+from ipchain.sentences.moments import format_wall_time
 
 _TONES: Final[Mapping[Finding, Tone]] = {
     Finding.HOLDS: "good",
@@ -23,24 +23,24 @@ _TONES: Final[Mapping[Finding, Tone]] = {
 _COLUMN_HEADINGS: Final = ("published", "ours", "deviation", "tolerance")
 
 
-def begun(measurement: Measurement) -> Iterator[Block]:
+def format_measurement_heading(measurement: Measurement) -> Iterator[Block]:
     """Format the heading of a measurement, with its source and conditions."""
     yield Paragraph(f"{measurement.name}  {measurement.title}", "strong")
     yield Paragraph(f"    Source: {measurement.source}.", "faint")
     yield Paragraph(f"    How: {measurement.conditions}.", "faint")
 
 
-def lines_while_it_runs(stream: TextIO, measurement: Measurement) -> Callable[[Row | Standing], None]:
+def build_validation_progress(stream: TextIO, measurement: Measurement) -> Callable[[Row | Progress], None]:
     """Build a callback that prints a measurement's progress at growing intervals."""
     finished_rows = 0
 
-    def describe(update: Row | Standing, elapsed_us: Micros) -> str:
-        row_progress = f", {update.done} of {update.parts} parts of the next" if isinstance(update, Standing) else ""
-        return f"{format_count(finished_rows, 'figure')}{row_progress} after {wall(elapsed_us)}"
+    def describe(update: Row | Progress, elapsed_us: Micros) -> str:
+        row_progress = f", {update.done} of {update.parts} parts of the next" if isinstance(update, Progress) else ""
+        return f"{format_count(finished_rows, 'figure')}{row_progress} after {format_wall_time(elapsed_us)}"
 
-    print_if_due = periodic_lines(stream, f"  {measurement.name}", describe, first_us=10 * SECOND)
+    print_if_due = build_line_printer(stream, f"  {measurement.name}", describe, first_us=10 * SECOND)
 
-    def on_progress(update: Row | Standing) -> None:
+    def on_progress(update: Row | Progress) -> None:
         nonlocal finished_rows
         if isinstance(update, Row):
             finished_rows += 1
@@ -49,21 +49,21 @@ def lines_while_it_runs(stream: TextIO, measurement: Measurement) -> Callable[[R
     return on_progress
 
 
-def done(rerun: Rerun, took_us: Micros) -> Iterator[Block]:
+def format_measurement_result(rerun: Rerun, took_us: Micros) -> Iterator[Block]:
     """Format the table of one measurement, then its verdict."""
-    heading, *lines = aligned(Table(("", *_COLUMN_HEADINGS), [_format_cells(row) for row in rerun.rows]))
+    heading, *lines = align_table(Table(("", *_COLUMN_HEADINGS), [_format_cells(row) for row in rerun.rows]))
     yield heading
     for line, row in zip(lines, rerun.rows, strict=True):
         verdict = Span("" if row.finding is Finding.HOLDS else f"  {row.finding.value}", _TONES[row.finding])
         yield Paragraph((line, verdict, Span(row.remark and f"  {row.remark}", "faint")))
 
     passed_count = sum(row.finding is Finding.HOLDS for row in rerun.rows)
-    tally = f"  {passed_count} of {len(rerun.rows)} figures, {wall(took_us)}"
-    yield labelled(f"{rerun.measurement.name}  {rerun.finding.value}", _TONES[rerun.finding], "", tally)
+    tally = f"  {passed_count} of {len(rerun.rows)} figures, {format_wall_time(took_us)}"
+    yield build_labelled_line(f"{rerun.measurement.name}  {rerun.finding.value}", _TONES[rerun.finding], "", tally)
     yield BLANK
 
 
-def conclusion(reruns: Sequence[Rerun]) -> Paragraph:
+def format_validation_conclusion(reruns: Sequence[Rerun]) -> Paragraph:
     """Format the last line, which lists the measurements by verdict."""
     spans = []
     for finding in Finding:
@@ -73,7 +73,7 @@ def conclusion(reruns: Sequence[Rerun]) -> Paragraph:
     return Paragraph(tuple(spans))
 
 
-def as_values(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
+def convert_reruns_to_json(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
     """Convert the results to JSON values."""
     return [
         {
@@ -105,7 +105,7 @@ def _format_cells(row: Row) -> tuple[str, ...]:
     return (row.what, _format_value(row.published, row.unit), _format_value(row.ours, row.unit), deviation, row.allowed)
 
 
-def _format_value(value: Figure, unit: str) -> str:
+def _format_value(value: Quantity, unit: str) -> str:
     if isinstance(value, str):
         return value
     text = f"{value:,.2f}".rstrip("0").rstrip(".") if abs(value) < 1000 else f"{value:,.0f}"

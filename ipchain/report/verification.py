@@ -21,28 +21,28 @@ from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.interop import certificate_file
 from ipchain.interop.certificate import NOT_PROVEN
-from ipchain.interop.certificate_file import MOST_BYTES, CertificateFile, Extract, NotRead, read_certificate
+from ipchain.interop.certificate_file import MAX_FILE_BYTES, CertificateFile, Extract, NotRead, read_certificate
 from ipchain.interop.consortium_keys import (
     OTHER_NETWORK,
     SIGNER_CHANGED,
     ConsortiumKeys,
-    fault_of,
+    check_certificate_file,
+    list_valid_vouchers,
     read_keys,
-    vouched_by,
 )
-from ipchain.interop.extract_check import action_in, part_about
+from ipchain.interop.extract_check import decode_right_action, find_act_about_right
 from ipchain.names import OfficeId
 from ipchain.node.keys.cards import fingerprint
-from ipchain.node.keys.consortium import consortium_in
+from ipchain.node.keys.consortium import parse_consortium
 from ipchain.problems import ScenarioError, truncate
 from ipchain.rights.actions import Assign
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX
-from ipchain.scenario_driver.known_keys import keys_at_start
+from ipchain.scenario_driver.known_keys import export_initial_keys
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import format_date
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.text_files import text_in
+from ipchain.text_files import decode_text
 
 Verdict = Literal["genuine", "demonstration", "not-proven", "not-genuine", "unreadable"]
 """`demonstration` means that all signatures are valid, but under the keys of a simulation, which anybody can use."""
@@ -115,9 +115,9 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
 
     if keys is None:
         return _reject("unreadable", "no-keys", network=_sanitize(file.network))
-    if len(keys) > MOST_BYTES:
+    if len(keys) > MAX_FILE_BYTES:
         return _reject("unreadable", "keys-too-large")
-    if not any(marker in text_in(keys) for marker in ("ipchain-keys", "ipchain-consortium")):
+    if not any(marker in decode_text(keys) for marker in ("ipchain-keys", "ipchain-consortium")):
         return _reject("unreadable", "no-keys-file")
     try:
         trusted_keys, keys_fingerprint = _parse_keys(keys)
@@ -126,7 +126,7 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
     except (msgspec.DecodeError, UsageError) as error:
         return _reject("unreadable", "keys-unreadable", problem=_sanitize(str(error)))
 
-    reason = fault_of(file, trusted_keys)
+    reason = check_certificate_file(file, trusted_keys)
     keys_section = (say("keys"), tuple(_describe_keys(file, trusted_keys, keys_fingerprint, reason)))
     if reason:
         verdict = "not-proven" if reason in {NOT_PROVEN, SIGNER_CHANGED} else "not-genuine"
@@ -134,8 +134,8 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
         return structs.replace(rejection, sections=(keys_section,))
 
     content = file.certificate.entry.content
-    action = action_in(content)
-    act = action and part_about(action, file.extract.right)
+    action = decode_right_action(content)
+    act = action and find_act_about_right(action, file.extract.right)
     is_demonstration = trusted_keys.is_of_a_run
     sections = (
         (say("would-show" if is_demonstration else "shows"), tuple(_describe_proven_facts(file, trusted_keys, act))),
@@ -154,31 +154,31 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
     return Verification(verdict, "", headline, sections, _build_json_facts(file, trusted_keys, act, keys_fingerprint))
 
 
-def bytes_of(path: Path) -> bytes:
+def read_limited_bytes(path: Path) -> bytes:
     """Read a certificate or keys file up to one byte beyond the size limit, so that excess shows. Raises UsageError."""
     try:
         with path.open("rb") as file:
-            return file.read(MOST_BYTES + 1)
+            return file.read(MAX_FILE_BYTES + 1)
     except OSError as error:
         raise UsageError(f"{truncate(str(path), _MAX_TEXT_LENGTH)} cannot be read: {error.strerror}") from error
 
 
 def _reject(verdict: Verdict, reason: str, **facts: object) -> Verification:
-    explanation = say(f"why-{reason}", most=MOST_BYTES >> 20, **facts)
+    explanation = say(f"why-{reason}", most=MAX_FILE_BYTES >> 20, **facts)
     return Verification(verdict, reason, say(verdict, why=explanation))
 
 
 def _parse_keys(raw: bytes) -> tuple[ConsortiumKeys, str]:
     """Parse a keys file or a consortium file. Return the keys, and the fingerprint to confirm with their source."""
-    text = text_in(raw)
+    text = decode_text(raw)
     if text.lstrip().startswith("{"):
         keys = read_keys(raw)
-        return keys, fingerprint_of(keys)
-    consortium = consortium_in(raw, "the consortium file")
-    return keys_at_start(consortium.history, consortium.scenario), consortium.fingerprint
+        return keys, compute_keys_fingerprint(keys)
+    consortium = parse_consortium(raw, "the consortium file")
+    return export_initial_keys(consortium.history, consortium.scenario), consortium.fingerprint
 
 
-def fingerprint_of(keys: ConsortiumKeys) -> str:
+def compute_keys_fingerprint(keys: ConsortiumKeys) -> str:
     """Compute a 16-digit fingerprint, which is equal at all offices that know the same members and keys."""
     return fingerprint(encode(structs.replace(keys, height=None)))
 
@@ -204,12 +204,12 @@ def _describe_proven_facts(file: CertificateFile, keys: ConsortiumKeys, act: Str
     else:
         yield say("said-final", **block_facts, issuer=certificate.issuer)
 
-    vouchers = vouched_by(file, keys)
+    vouchers = list_valid_vouchers(file, keys)
     vouchers_share = _describe_share(vouchers, keys.members[-1].weights, keys)
     is_byzantine_tolerant = model.trust == "may lie"
     yield say("took-effect" if is_byzantine_tolerant else "said-effect", offices=vouchers, share=vouchers_share)
     yield say("against-the-ledger")
-    if keys.history().contested_at(content.office, height):
+    if keys.history().is_contestable_at(content.office, height):
         yield say("contested", office=content.office)
 
 
@@ -337,10 +337,10 @@ def _build_json_facts(
             "reference": content.reference,
             "act": content.kind,
             "particulars": _collect_fields(act),
-            "contested": keys.history().contested_at(content.office, certificate.header.height),
+            "contested": keys.history().is_contestable_at(content.office, certificate.header.height),
         },
         "block": {"height": certificate.header.height, "signed_by": certified_by(certificate.proof)},
-        "vouched_by": vouched_by(file, keys),
+        "vouched_by": list_valid_vouchers(file, keys),
         "word_of_issuer": structs.asdict(extract) | {"day": _to_date(extract.day)},
     }
     json_facts: dict[str, object] = msgspec.json.decode(msgspec.json.encode(facts))

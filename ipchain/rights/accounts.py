@@ -11,13 +11,13 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.names import OfficeId, RightId
-from ipchain.rights.duties import CURRENCY, Schedule, next_due
+from ipchain.rights.duties import CURRENCY, Schedule, find_next_instalment
 from ipchain.rights.items import RENEWAL_FEE, Duty, Royalty
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.lifecycle import State
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
-from ipchain.rights.royalties import Balance, balance, split
+from ipchain.rights.royalties import RoyaltyBalance, compute_royalty_balance, split_royalty
 
 AccountState = Literal["upcoming", "due", "overdue", "missed", "none", "unknown", "running", "stopped"]
 """The state of a fee or a royalty.
@@ -56,14 +56,14 @@ class Account(Struct, frozen=True):
     overpaid: int = 0
 
 
-def accounts_of(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
+def list_accounts(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
     """Yield the right's accounts in the register of this law's office, in order of entry."""
     part = right.part(law.office, on)
     for duty in right.items.duties:
         if duty.office != law.office:
             continue
         if duty.royalty is not None:
-            if royalty_balance := balance(duty, right, on, law.profile):
+            if royalty_balance := compute_royalty_balance(duty, right, on, law.profile):
                 yield _build_royalty_account(duty, duty.royalty, right, royalty_balance)
         elif part is not None and right.kind in law.kinds:
             schedule = Schedule(duty.name, right, replace(part, lapse=None), law)
@@ -74,7 +74,7 @@ def accounts_of(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
 def _build_fee_account(duty: Duty, schedule: Schedule, part: RegisterPart, on: date) -> Account:
     """Build the account of a fee. Nothing is owed once the part has ended, because a fee is not a debt."""
     right = schedule.right
-    instalment = next_due(duty, schedule)
+    instalment = find_next_instalment(duty, schedule)
     paid_amounts = [
         payment.amount for payment in right.items.payments if (payment.office, payment.duty) == (duty.office, duty.name)
     ]
@@ -118,10 +118,10 @@ def _build_fee_account(duty: Duty, schedule: Schedule, part: RegisterPart, on: d
     if on < instalment.due_on:
         return replace(account, state="upcoming")
     state = "due" if on <= instalment.plain_until else "overdue"
-    return replace(account, state=state, owed=((duty.office, instalment.price(on)),))
+    return replace(account, state=state, owed=((duty.office, instalment.compute_price(on)),))
 
 
-def _build_royalty_account(duty: Duty, royalty: Royalty, right: Right, current: Balance) -> Account:
+def _build_royalty_account(duty: Duty, royalty: Royalty, right: Right, current: RoyaltyBalance) -> Account:
     """Build the account of a royalty, assuming that each creditor has received its share of every payment."""
     outlasted_right = current.right_ended_on is not None and current.right_ended_on <= (current.stopped_on or date.max)
     return Account(
@@ -131,7 +131,7 @@ def _build_royalty_account(duty: Duty, royalty: Royalty, right: Right, current: 
         reference=duty.reference,
         state="running" if current.stopped_on is None else "stopped",
         debtors=(current.licence.licensee,),
-        owed=tuple(split(current.owed, royalty, current.licence.licensor).items()),
+        owed=tuple(split_royalty(current.owed, royalty, current.licence.licensor).items()),
         currency=royalty.currency,
         paid=current.paid,
         amount=royalty.amount,

@@ -14,7 +14,7 @@ from ipchain.rights.actions import VERBS, Action
 _SHARE_FIELDS: Final = ("share_numerator", "share_denominator")
 
 
-def fields_of(verb: str) -> dict[str, Any]:
+def list_action_fields(verb: str) -> dict[str, Any]:
     """Return the type of each field of this verb's action, by field name."""
     fields: dict[str, Any] = {}
     for name, field_type in _get_field_types(verb).items():
@@ -25,7 +25,7 @@ def fields_of(verb: str) -> dict[str, Any]:
     return fields
 
 
-def action_with(verb: str, fields: Mapping[str, Any]) -> Action:
+def build_action(verb: str, fields: Mapping[str, Any]) -> Action:
     """Build the action with these fields. An omitted share is 1, and any other omitted field is empty."""
     numerator, denominator = fields.get("share", 1).as_integer_ratio()
     values = {**fields, "share_numerator": numerator, "share_denominator": denominator}

@@ -16,7 +16,7 @@ from typing import Final, get_args
 
 from msgspec import Struct, field
 
-from ipchain.encoding import decode, decode_under, encode, encode_trimmed, size_bytes, without_empty
+from ipchain.encoding import decode, decode_by_verb, encode, encode_trimmed, size_bytes, trim_empty_fields
 from ipchain.errors import EncodingError
 from ipchain.identity.confidential import Length
 from ipchain.names import OfficeId, PartyId, RightId
@@ -496,7 +496,7 @@ def encode_action(action: Action) -> tuple[str, bytes]:
 def request_bytes(request: object) -> int:
     """Compute the size of a client's request in bytes. `awaits` and `homes` count only if they are not empty."""
     has_later_fields = isinstance(request, Register | Extend | Assign)
-    return size_bytes(without_empty(request, ("awaits", "homes")) if has_later_fields else request)
+    return size_bytes(trim_empty_fields(request, ("awaits", "homes")) if has_later_fields else request)
 
 
 def decode_envelope(payload: bytes) -> ConfidentialAction | Received:
@@ -511,4 +511,4 @@ def decode_action(kind: str, payload: bytes) -> Action:
         if envelope.verb != kind:
             raise EncodingError(f"an entry to {kind} encloses one to {envelope.verb}")
         payload = envelope.action
-    return decode_under(kind, payload, ALL_VERBS)
+    return decode_by_verb(kind, payload, ALL_VERBS)

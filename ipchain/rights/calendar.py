@@ -38,13 +38,13 @@ class ClosingDays(Struct, frozen=True):
         return day
 
 
-def last_day(start: date, length: Term, closing: ClosingDays) -> date:
+def compute_last_day(start: date, length: Term, closing: ClosingDays) -> date:
     """Return the last day of a time limit of this length, which is triggered by an event on `start`."""
     return closing.working_day(add_term(start, length))
 
 
 @lru_cache(maxsize=1024)
-def first_day(end: date, length: Term) -> date:
+def find_earliest_start(end: date, length: Term) -> date:
     """Find the earliest day from which a term of this length reaches `end`."""
     ordinals = range(1, end.toordinal() + 1)
     index = bisect_left(ordinals, end, key=lambda ordinal: add_term(date.fromordinal(ordinal), length))
@@ -63,10 +63,10 @@ def day_before(day: date) -> date:
 
 def end_of_month(day: date) -> date:
     """Return the last day of this day's month."""
-    return day.replace(day=_days_of(day.year, day.month - 1))
+    return day.replace(day=_count_days_in_month(day.year, day.month - 1))
 
 
-def latest_day(start: date, ledger_time_us: Micros) -> int:
+def compute_latest_legal_date(start: date, ledger_time_us: Micros) -> int:
     """Return the latest legal date, as an ordinal, that the entries of a block with this ledger time may state.
 
     It is the day after the block's, to allow for time zones and clock errors, and may exceed `LAST_DAY`. A scenario run
@@ -89,7 +89,7 @@ def add_term(day: date, term: Term) -> date:
     return _add_months_and_days(day, term.years * 12 + term.months, term.days)
 
 
-def sum_of_terms(term: Term, other: Term, times: int = 1) -> Term:
+def combine_terms(term: Term, other: Term, times: int = 1) -> Term:
     """Return `term + times * other`. `times` may be negative, but months and days never fall below 0."""
     months = (term.years + other.years * times) * 12 + term.months + other.months * times
     return Term(months=max(months, 0), days=max(term.days + other.days * times, 0))
@@ -100,13 +100,13 @@ def _add_months_and_days(day: date, months: int, days: int) -> date:
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     if year > LAST_DAY.year:
         return LAST_DAY
-    shifted_day = date(year, month + 1, min(day.day, _days_of(year, month)))
+    shifted_day = date(year, month + 1, min(day.day, _count_days_in_month(year, month)))
     if days > (LAST_DAY - shifted_day).days:
         return LAST_DAY
     return shifted_day + timedelta(days=days)
 
 
-def _days_of(year: int, month: int) -> int:
+def _count_days_in_month(year: int, month: int) -> int:
     """Count the days of a month. January is month 0."""
     if month == _FEBRUARY and year % 4 == 0 and (year % 100 != 0 or year % 400 == 0):
         return 29

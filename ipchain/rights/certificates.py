@@ -13,10 +13,10 @@ from ipchain.names import Digest, OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, HandOver
 from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Goods, Right
+from ipchain.rights.right import GoodsBatch, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
-OUTDATED: Final = ("right-ended", "owner-changed", "goods-handed-on")
+OUTDATED_REASONS: Final = ("right-ended", "owner-changed", "goods-handed-on")
 """The reasons for which a genuine certificate is no longer true."""
 
 
@@ -37,10 +37,10 @@ def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart
         return Refused("not-holder")
     elif act.to == batch.holder:
         return Refused("same-party")
-    return Entered(replace(right, goods=(*right.goods, Goods(act.goods, act.to, case.at))))
+    return Entered(replace(right, goods=(*right.goods, GoodsBatch(act.goods, act.to, case.at))))
 
 
-def why_outdated(
+def find_outdated_reason(
     right: Right, issuer: OfficeId, entry: Digest, act: Action | None, *, entered_on: date, retitled: int, on: date
 ) -> str:
     """Return why a certificate of this entry is no longer true, or "" if it is true or the right lacks the entry.

@@ -34,24 +34,24 @@ class BoundContents(Struct, frozen=True):
     contents: Contents | Fingerprint
 
 
-def about(office: OfficeId, reference: str, verb: str, action: bytes) -> bytes:
+def encode_binding(office: OfficeId, reference: str, verb: str, action: bytes) -> bytes:
     """Return the bytes that bind contents to their entry. An office uses each reference once."""
     return encode((office, reference, verb, action))
 
 
-def confidential_action_in(payload: bytes) -> ConfidentialAction | None:
+def decode_confidential_action(payload: bytes) -> ConfidentialAction | None:
     """Decode an action with contents; None for a plain action. Raises EncodingError."""
     return decode(payload, ConfidentialAction) if payload.startswith(CONFIDENTIAL_PREFIX) else None
 
 
-def confidential_contents_of(entry: SignedTransaction) -> BoundContents | None:
+def find_confidential_contents(entry: SignedTransaction) -> BoundContents | None:
     """Return the contents of an entry; None if it has none or is unreadable."""
     try:
         content = entry.content
-        envelope = confidential_action_in(content.payload)
+        envelope = decode_confidential_action(content.payload)
     except EncodingError:
         return None
     if envelope is None:
         return None
-    binding = about(content.office, content.reference, content.kind, envelope.action)
+    binding = encode_binding(content.office, content.reference, content.kind, envelope.action)
     return BoundContents(binding, envelope.contents)

@@ -19,19 +19,19 @@ from msgspec.structs import replace
 from ipchain.names import Digest, OfficeId, PartyId, RightId
 from ipchain.rights.actions import License
 from ipchain.rights.calendar import is_ordinal
-from ipchain.rights.dealing import FINEST, license_use
-from ipchain.rights.filing import without_clashes
+from ipchain.rights.dealing import MAX_SHARE_DENOMINATOR, record_licence
+from ipchain.rights.filing import remove_conflicting_classes
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence
 from ipchain.rights.lifecycle import Event
-from ipchain.rights.parts import new_office_record
-from ipchain.rights.right import Abroad, Right
+from ipchain.rights.parts import open_part
+from ipchain.rights.right import CrossLedgerState, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import Title, Token, sole_title
 
 Cargo = Literal["extension", "licence", "title"]
 
-Tokens = tuple[tuple[int, int, str, int, int], ...]
+FlatTitle = tuple[tuple[int, int, str, int, int], ...]
 """A title: (number, version, owner, numerator, denominator) of each share."""
 
 _EVENT_BY_CARGO: Final = {"extension": Event.EXTEND, "licence": Event.LICENSE, "title": Event.ASSIGN}
@@ -68,7 +68,7 @@ class Dossier(Struct, frozen=True, array_like=True):
     scope: tuple[int, ...]
     ipc: tuple[str, ...]
     documents: tuple[str, ...]
-    tokens: Tokens
+    tokens: FlatTitle
     moves: int
     offices: tuple[OfficeId, ...]
     licence: LicenceTerms | None = None
@@ -95,7 +95,7 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
     if not to:
         return Refused("nothing-asked")
 
-    abroad = abroad_of(right)
+    abroad = get_cross_ledger_state(right)
     terms = None
     match cargo:
         case "extension":
@@ -110,25 +110,25 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
                 return Refused("entry-unknown")
             if to not in licence.territory:
                 return Refused("outside-territory")
-            terms = terms_of(licence)
+            terms = build_licence_terms(licence)
         case "title":
             if abroad.title != "here":
                 return Refused("title-elsewhere")
-            if is_frozen(right, case.today):
+            if is_frozen_anywhere(right, case.today):
                 return Refused("frozen")
-            if reason := barred(right, case):
+            if reason := check_title_unencumbered(right, case):
                 return Refused(reason)
             abroad = replace(abroad, title="moving", moves=abroad.moves + 1)
 
     right = replace(right, abroad=abroad)
-    return Entered(right.entered(case.at)), dossier_of(right, case.today, terms)
+    return Entered(right.entered(case.at)), build_dossier(right, case.today, terms)
 
 
 def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
     """Record the response to a dossier that this ledger sent. A title that was not accepted (`taken`) returns here."""
     right = case.ledger.right(dossier.right)
     assert right is not None, dossier
-    abroad = abroad_of(right)
+    abroad = get_cross_ledger_state(right)
     if cargo == "extension":
         abroad = replace(abroad, asked=tuple(office for office in abroad.asked if office != to))
     # The title may have come back, and even left again, before this answer arrived.
@@ -139,12 +139,12 @@ def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: RuleContext, *, t
     return Entered(replace(right, abroad=abroad).entered(case.at))
 
 
-def barred(right: Right, case: RuleContext) -> str:
+def check_title_unencumbered(right: Right, case: RuleContext) -> str:
     """Return the reason why the title cannot leave this ledger, or "" if it can.
 
     The other ledger would not know of a seizure or insolvency, and could record an assignment.
     """
-    interest_sorts = {interest.sort for interest in right.standing_interests(case.today)}
+    interest_sorts = {interest.sort for interest in right.list_active_interests(case.today)}
     if "seizure" in interest_sorts:
         return "seized"
     if "insolvency" in interest_sorts:
@@ -152,14 +152,14 @@ def barred(right: Right, case: RuleContext) -> str:
     return ""
 
 
-def tokens_of(title: Title) -> Tokens:
+def flatten_title(title: Title) -> FlatTitle:
     """Flatten a title to integers and strings."""
     return tuple(
         (token.number, token.version, token.owner, *token.fraction.as_integer_ratio()) for token in title.tokens
     )
 
 
-def terms_of(licence: Licence) -> LicenceTerms:
+def build_licence_terms(licence: Licence) -> LicenceTerms:
     """Describe a licence for the receiver."""
     return LicenceTerms(
         entry=licence.entry,
@@ -174,9 +174,9 @@ def terms_of(licence: Licence) -> LicenceTerms:
     )
 
 
-def dossier_of(right: Right, today: date, licence: LicenceTerms | None) -> Dossier:
+def build_dossier(right: Right, today: date, licence: LicenceTerms | None) -> Dossier:
     """Describe a right for the receiver."""
-    abroad = abroad_of(right)
+    abroad = get_cross_ledger_state(right)
     return Dossier(
         right=right.id,
         filing=abroad.filing,
@@ -188,7 +188,7 @@ def dossier_of(right: Right, today: date, licence: LicenceTerms | None) -> Dossi
         scope=right.scope,
         ipc=right.ipc,
         documents=right.documents,
-        tokens=tokens_of(right.title),
+        tokens=flatten_title(right.title),
         moves=abroad.moves,
         offices=tuple(sorted({*abroad.offices, *(part.office for part in right.live_parts(today))})),
         licence=licence,
@@ -198,7 +198,7 @@ def dossier_of(right: Right, today: date, licence: LicenceTerms | None) -> Dossi
 # ---- the receiver -------------------------------------------------------------------------------
 
 
-def take(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
+def judge_dossier(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
     """Judge a dossier under the law of the receiving office."""
     described_right = _parse_right(dossier)
     if described_right is None or (cargo == "licence") != (dossier.licence is not None):
@@ -209,7 +209,7 @@ def take(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
         if cargo == "licence":
             return Refused("unknown-right")
         right = described_right
-    elif abroad_of(right).filing != dossier.filing or right.kind is not described_right.kind:
+    elif get_cross_ledger_state(right).filing != dossier.filing or right.kind is not described_right.kind:
         return Refused("right-exists")
     elif right.title_place == "elsewhere":
         has_newer_title = _sum_token_versions(described_right.title) > _sum_token_versions(right.title)
@@ -225,7 +225,7 @@ def take(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
     return ruling if isinstance(ruling, Refused) else Entered(ruling.right.entered(case.at))
 
 
-def licence_asked(name: RightId, terms: LicenceTerms, office: OfficeId, today: date) -> License:
+def build_licence_request(name: RightId, terms: LicenceTerms, office: OfficeId, today: date) -> License:
     """Convert another ledger's licence to a request at this office, for its own territory and the same end date."""
     return License(
         right=name,
@@ -245,18 +245,18 @@ def licence_asked(name: RightId, terms: LicenceTerms, office: OfficeId, today: d
 def _open_part(dossier: Dossier, case: RuleContext, right: Right) -> Ruling:
     if right.part(case.office, case.today) is not None or right.designation(case.office) is not None:
         return Refused("already-extended")
-    if reason := case.law.refusal_of(right.kind):
+    if reason := case.law.check_kind(right.kind):
         return Refused(reason)
     requested_on = min(date.fromordinal(dossier.sent_on), case.today)
-    new_part = new_office_record(case.office, case.law.kinds[right.kind], "", requested_on, case.today)
-    part = without_clashes(new_part, case, right.with_part(new_part))
+    new_part = open_part(case.office, case.law.kinds[right.kind], "", requested_on, case.today)
+    part = remove_conflicting_classes(new_part, case, right.with_part(new_part))
     return Refused("earlier-mark") if part is None else Entered(right.with_part(part))
 
 
-def refusal_to_recognise(terms: LicenceTerms, case: RuleContext, right: Right) -> str:
+def check_licence_recognition(terms: LicenceTerms, case: RuleContext, right: Right) -> str:
     """Return the reason why this office will not even examine another ledger's licence, or "" if it will."""
     part = right.part(case.office, case.today)
-    abroad = abroad_of(right)
+    abroad = get_cross_ledger_state(right)
     if part is None:
         return "no-part-here"
     if abroad.title == "moving":
@@ -271,17 +271,17 @@ def refusal_to_recognise(terms: LicenceTerms, case: RuleContext, right: Right) -
 
 
 def _recognise_licence(terms: LicenceTerms, case: RuleContext, right: Right) -> Ruling:
-    if reason := refusal_to_recognise(terms, case, right):
+    if reason := check_licence_recognition(terms, case, right):
         return Refused(reason)
     part = right.part(case.office, case.today)
     assert part is not None, right.id
-    abroad = abroad_of(right)
+    abroad = get_cross_ledger_state(right)
 
     # The sender vouches that its licensor was an owner then, unless this ledger has the title and knows better.
     trusts_sender = not terms.is_sublicence and abroad.title == "elsewhere"
     assumed_right = replace(right, title=sole_title(terms.licensor)) if trusts_sender else right
-    request = licence_asked(right.id, terms, case.office, case.today)
-    ruling = license_use(request, case, assumed_right, part)
+    request = build_licence_request(right.id, terms, case.office, case.today)
+    ruling = record_licence(request, case, assumed_right, part)
     if isinstance(ruling, Refused):
         return ruling
     abroad = replace(abroad, recognised=(*abroad.recognised, (terms.entry, case.office)))
@@ -289,10 +289,10 @@ def _recognise_licence(terms: LicenceTerms, case: RuleContext, right: Right) -> 
 
 
 def _take_title(dossier: Dossier, described_right: Right, case: RuleContext, right: Right) -> Ruling:
-    abroad = abroad_of(right)
+    abroad = get_cross_ledger_state(right)
     if abroad.title == "here" or dossier.moves <= abroad.moves:
         return Refused("right-exists")
-    if is_frozen(right, case.today):
+    if is_frozen_anywhere(right, case.today):
         return Refused("frozen")
 
     offices = {*abroad.offices, *dossier.offices} - {case.office, *(part.office for part in right.parts)}
@@ -304,20 +304,22 @@ def _take_title(dossier: Dossier, described_right: Right, case: RuleContext, rig
     return Entered(right) if part.allows(Event.ASSIGN) else Refused("life-cycle")
 
 
-def is_readable(dossier: Dossier) -> bool:
+def is_valid_dossier(dossier: Dossier) -> bool:
     """Return whether the right's id, the dates and the numbers of a dossier are valid."""
     days = [dossier.filed_on, dossier.sent_on]
     if dossier.licence is not None:
         days += (dossier.licence.begins, dossier.licence.until or 1)
-    has_valid_numbers = 0 <= dossier.moves < FINEST and all(1 <= nice_class <= 45 for nice_class in dossier.scope)
+    has_valid_numbers = 0 <= dossier.moves < MAX_SHARE_DENOMINATOR and all(
+        1 <= nice_class <= 45 for nice_class in dossier.scope
+    )
     return bool(dossier.right) and all(map(is_ordinal, days)) and has_valid_numbers
 
 
 def _parse_right(dossier: Dossier) -> Right | None:
     """Build the right that a dossier describes, without parts and with its title elsewhere; None if it is invalid."""
     kind = _KIND_BY_VALUE.get(dossier.kind)
-    title = title_of(dossier.tokens)
-    if kind is None or title is None or not is_readable(dossier):
+    title = parse_title(dossier.tokens)
+    if kind is None or title is None or not is_valid_dossier(dossier):
         return None
     return Right(
         id=dossier.right,
@@ -332,15 +334,20 @@ def _parse_right(dossier: Dossier) -> Right | None:
         title=title,
         parts=(),
         history=(),
-        abroad=Abroad(dossier.filing, "elsewhere"),
+        abroad=CrossLedgerState(dossier.filing, "elsewhere"),
     )
 
 
-def title_of(flat_title: Tokens) -> Title | None:
+def parse_title(flat_title: FlatTitle) -> Title | None:
     """Rebuild a flattened title. Return None if the values do not form a valid title."""
     tokens = []
     for number, version, owner, numerator, denominator in flat_title:
-        if not (owner and 0 < number < FINEST and 0 < version < FINEST and 0 < numerator <= denominator <= FINEST):
+        if not (
+            owner
+            and 0 < number < MAX_SHARE_DENOMINATOR
+            and 0 < version < MAX_SHARE_DENOMINATOR
+            and 0 < numerator <= denominator <= MAX_SHARE_DENOMINATOR
+        ):
             return None
         tokens.append(Token(number, version, PartyId(owner), Fraction(numerator, denominator)))
 
@@ -348,7 +355,7 @@ def title_of(flat_title: Tokens) -> Title | None:
     if sum(token.fraction for token in tokens) != 1 or numbers != sorted(set(numbers)):
         return None
     title = Title(tuple(tokens), numbers[-1])
-    return title if all(denominator <= FINEST for _, _, denominator in title.owners()) else None
+    return title if all(denominator <= MAX_SHARE_DENOMINATOR for _, _, denominator in title.owners()) else None
 
 
 def _sum_token_versions(title: Title) -> int:
@@ -356,11 +363,11 @@ def _sum_token_versions(title: Title) -> int:
     return sum(token.version for token in title.tokens)
 
 
-def abroad_of(right: Right) -> Abroad:
+def get_cross_ledger_state(right: Right) -> CrossLedgerState:
     """Return what this ledger knows about the right on other ledgers."""
-    return right.abroad or Abroad(right.history[0].entry)
+    return right.abroad or CrossLedgerState(right.history[0].entry)
 
 
-def is_frozen(right: Right, today: date) -> bool:
+def is_frozen_anywhere(right: Right, today: date) -> bool:
     """Return whether any live part of the right is under a freezing order."""
     return any(part.frozen_by for part in right.live_parts(today))

@@ -20,7 +20,7 @@ from ipchain.names import OfficeId, PartyId
 from ipchain.rights.actions import Assign, License, Pledge, Record
 from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.recorded_dealings import Act
+from ipchain.rights.recorded_dealings import RecordedAct
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
 
@@ -61,7 +61,7 @@ class HistorySegment(Struct, frozen=True):
     shares_after: Shares
 
 
-def split_history(right: Right, acts: Sequence[Act], office: OfficeId) -> Iterator[HistorySegment]:
+def split_history(right: Right, acts: Sequence[RecordedAct], office: OfficeId) -> Iterator[HistorySegment]:
     """Yield the deals in a right, in segments. `acts` are the right's, in ledger order.
 
     A segment ends where a court orders an assignment, or where the owners of record have changed without a sale.
@@ -110,7 +110,7 @@ def _is_claim(deal: Deal, earlier_deals: Sequence[Deal]) -> bool:
     return any(sale.recorded_on is None or deal.contract_on <= sale.recorded_on for sale in sales)
 
 
-def _list_recordal_days(right: Right, acts: Sequence[Act], office: OfficeId) -> list[date | None]:
+def _list_recordal_days(right: Right, acts: Sequence[RecordedAct], office: OfficeId) -> list[date | None]:
     """List for each act the day on which this office received it, or None if it did not.
 
     A sale that was entered elsewhere is received with this office's next `record` entry. For the ownership of a Madrid
@@ -132,7 +132,7 @@ def _list_recordal_days(right: Right, acts: Sequence[Act], office: OfficeId) -> 
     return days[::-1]
 
 
-def _build_deal(act: Act, index: int, right: Right, office: OfficeId, recorded_on: date | None) -> Deal | None:
+def _build_deal(act: RecordedAct, index: int, right: Right, office: OfficeId, recorded_on: date | None) -> Deal | None:
     """Build the deal of an act that was entered, or refused only because its grantor was not the owner.
 
     Return None for any other act, and for one that does not concern this office.

@@ -18,21 +18,27 @@ from ipchain.names import PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, EndLicence, License
 from ipchain.rights.calendar import add_term, is_term
-from ipchain.rights.interests import Disposal, is_frozen, refusal_of_contract, with_consent
+from ipchain.rights.interests import Disposal, check_consent, check_contract_date, is_frozen
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, UNRECORDABLE_BINDS
 from ipchain.rights.legal_profile import Term
-from ipchain.rights.licences import Licence, collisions, lies_within, running, with_ends
+from ipchain.rights.licences import (
+    Licence,
+    clip_sublicences,
+    find_conflicting_licences,
+    lies_within,
+    list_running_licences,
+)
 from ipchain.rights.parts import RegisterPart
-from ipchain.rights.periods import of_longest_term
+from ipchain.rights.periods import cite_longest_term
 from ipchain.rights.right import Designation, Right
-from ipchain.rights.routes import refusal_of_holder
-from ipchain.rights.royalties import with_royalty
+from ipchain.rights.routes import check_entitlement
+from ipchain.rights.royalties import record_royalty
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
-from ipchain.rights.split_by_offices import split
-from ipchain.rights.title import Title, transferred
+from ipchain.rights.split_by_offices import split_off_offices
+from ipchain.rights.title import Title, transfer_share
 
-FINEST = 10**12
+MAX_SHARE_DENOMINATOR = 10**12
 """The largest denominator of a share on record. It keeps numerators and denominators small."""
 
 MOVE_TOGETHER = "registers.trade-mark.rank.move_together"
@@ -53,7 +59,7 @@ def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> 
         return Refused("same-party")
     if not 0 < act.share_numerator <= act.share_denominator:
         return Refused("share-impossible")
-    if reason := refusal_of_contract(act.signed_on, case):
+    if reason := check_contract_date(act.signed_on, case):
         return Refused(reason)
 
     live_parts = right.live_parts(case.today)
@@ -66,7 +72,7 @@ def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> 
         return Refused("frozen")
 
     share = Fraction(act.share_numerator, act.share_denominator)
-    new_title = transferred(right.title, act.assignor, act.assignee, share)
+    new_title = transfer_share(right.title, act.assignor, act.assignee, share)
     if new_title is None:
         return Refused("not-owner")
     if _exceeds_max_denominator(new_title):
@@ -77,7 +83,7 @@ def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> 
     if refusal := _check_assignee_entitlement(act, case, right, assigned_parts):
         return refusal
 
-    consent = with_consent(act, Disposal("assign", (act.assignor, act.assignee), assigned_offices), case, right)
+    consent = check_consent(act, Disposal("assign", (act.assignor, act.assignee), assigned_offices), case, right)
     if isinstance(consent, Refused):
         return consent
     updated_right = consent
@@ -93,7 +99,7 @@ def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> 
     return _enter_title(case, updated_right, part, goods, new_title)
 
 
-def awarded(party: PartyId, goods: tuple[int, ...], case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
+def award_title(party: PartyId, goods: tuple[int, ...], case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """Transfer the right to the party that won a dispute over the title: for these goods, or all if none are named."""
     if right.title_place != "here" and not right.is_shared:
         return Refused("title-elsewhere" if right.title_place == "elsewhere" else "title-in-transit")
@@ -104,7 +110,7 @@ def awarded(party: PartyId, goods: tuple[int, ...], case: RuleContext, right: Ri
     return _enter_title(case, right, part, goods, replace(right.title, tokens=tokens))
 
 
-def record(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
+def record_change_of_owner(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """Record in this register the changes of owner that other registers entered. The title stays the same."""
     if part.frozen_by:
         return Refused("frozen")
@@ -122,9 +128,9 @@ def record(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
 
 def _exceeds_max_denominator(title: Title) -> bool:
     """Return whether a single share, or the sum of one owner's shares, has too large a denominator."""
-    if max(token.fraction.denominator for token in title.tokens) > FINEST:
+    if max(token.fraction.denominator for token in title.tokens) > MAX_SHARE_DENOMINATOR:
         return True
-    return max(denominator for _, _, denominator in title.owners()) > FINEST
+    return max(denominator for _, _, denominator in title.owners()) > MAX_SHARE_DENOMINATOR
 
 
 def _collect_live_goods(right: Right, live_parts: Iterable[RegisterPart]) -> set[int]:
@@ -145,7 +151,7 @@ def _check_assignee_entitlement(
         routes.update(designation.route for designation in right.awaiting)
 
     for route in sorted(routes):
-        if refusal := refusal_of_holder(route, right.kind, (act.assignee,), act.homes, case.law):
+        if refusal := check_entitlement(route, right.kind, (act.assignee,), act.homes, case.law):
             return refusal
     return None
 
@@ -179,7 +185,7 @@ def _assign_parts(
                 return refusal
 
     offices = [part.office for part in parts]
-    return split(right, offices, goods, _choose_divisional_id(case, right.id), title, case)
+    return split_off_offices(right, offices, goods, _choose_divisional_id(case, right.id), title, case)
 
 
 def _enter_title(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
@@ -195,7 +201,7 @@ def _enter_title(case: RuleContext, right: Right, part: RegisterPart, goods: tup
         return refusal
     if right.abroad is not None and (right.abroad.offices or right.abroad.asked):
         return Refused("parts-abroad")
-    return _divided(case, right, part, goods, title)
+    return _divide_right(case, right, part, goods, title)
 
 
 def _check_partial_assignment(law: OfficeLaw, right: Right) -> Refused | None:
@@ -206,7 +212,7 @@ def _check_partial_assignment(law: OfficeLaw, right: Right) -> Refused | None:
     return Refused("partial-not-allowed", grounds)
 
 
-def _divided(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
+def _divide_right(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
     """Split the goods off as a divisional right with the new title. The original right keeps the other goods.
 
     This office divides its own part at once. Every other office with a live part gets a designation, which asks it to
@@ -244,20 +250,20 @@ def _choose_divisional_id(case: RuleContext, parent_id: RightId) -> RightId:
 # ---- licences -----------------------------------------------------------------------------------
 
 
-def license_use(act: License, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
+def record_licence(act: License, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """Record a licence by an owner, or a sub-licence by a licensee who has the power to grant one."""
     if not act.licensor or not act.licensee:
         return Refused("name-missing")
     if act.licensor == act.licensee:
         return Refused("same-party")
-    recordal_refusal = _refusal_to_record(act, case, right)
+    recordal_refusal = _check_recordable(act, case, right)
     if recordal_refusal and not case.law.value(UNRECORDABLE_BINDS, right.kind):
         return recordal_refusal
     if not act.territory:
         return Refused("nothing-asked")
     if not is_term(act.term_years, act.term_months, act.term_days):
         return Refused("term-impossible")
-    if reason := refusal_of_contract(act.signed_on, case):
+    if reason := check_contract_date(act.signed_on, case):
         return Refused(reason)
     if refusal := _check_licensed_goods(act, case, right):
         return refusal
@@ -290,18 +296,18 @@ def license_use(act: License, case: RuleContext, right: Right, part: RegisterPar
         entry=case.at.entry,
     )
     is_from_owner = right.title.share_of(act.licensor)
-    licence = requested_licence if is_from_owner else _under_parent(requested_licence, case, right)
+    licence = requested_licence if is_from_owner else _derive_sublicence(requested_licence, case, right)
     if isinstance(licence, Refused):
         return licence
     for covered_part in covered_parts:
         if _outlasts(licence, covered_part):
-            grounds = of_longest_term(right.kind, covered_part, case.laws[covered_part.office])
+            grounds = cite_longest_term(right.kind, covered_part, case.laws[covered_part.office])
             return Refused("term-beyond-right", grounds)
 
     # The International Bureau has no territory, so consent is judged under the laws of the licensed territory.
     disposal_kind = "exclusive_license" if act.exclusive else "license"
     disposal = Disposal(disposal_kind, (act.licensor, act.licensee), [covered.office for covered in covered_parts])
-    consent = right if licence.parent else with_consent(act, disposal, case, right)
+    consent = right if licence.parent else check_consent(act, disposal, case, right)
     if isinstance(consent, Refused):
         return consent
     updated_right = consent
@@ -312,15 +318,15 @@ def license_use(act: License, case: RuleContext, right: Right, part: RegisterPar
 
     ruling = _enter_licence(licence, case, updated_right)
     if act.royalty and isinstance(ruling, Entered):
-        return with_royalty(act.royalty, case, ruling.right)
+        return record_royalty(act.royalty, case, ruling.right)
     return ruling
 
 
 def end_licence(act: EndLicence, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
-    """End a licensee's licences in this register as of today. Their sub-licences end with them (`with_ends`)."""
+    """End a licensee's licences in this register as of today. Their sub-licences end with them (`clip_sublicences`)."""
     ending_numbers = {
         licence.number
-        for licence in running(right.licences, case.today)
+        for licence in list_running_licences(right.licences, case.today)
         if licence.office == case.office and licence.licensee == act.licensee
     }
     if not ending_numbers:
@@ -333,7 +339,7 @@ def end_licence(act: EndLicence, case: RuleContext, right: Right, _part: Registe
     return Entered(replace(right, licences=licences))
 
 
-def _refusal_to_record(act: License, case: RuleContext, right: Right) -> Refused | None:
+def _check_recordable(act: License, case: RuleContext, right: Right) -> Refused | None:
     """Refuse a licence if the office records none for this kind of right, or none of this exclusivity."""
     unrecordable_types = case.law.profile.licence.unrecordable
     if not case.law.value("licence.recordable", right.kind):
@@ -353,9 +359,9 @@ def _check_licensed_goods(act: License, case: RuleContext, right: Right) -> Refu
     return None
 
 
-def _under_parent(request: Licence, case: RuleContext, right: Right) -> Licence | Refused:
+def _derive_sublicence(request: Licence, case: RuleContext, right: Right) -> Licence | Refused:
     """Derive a sub-licence from the first of the licensor's own running licences that covers the request."""
-    running_licences = running(right.licences, case.today)
+    running_licences = list_running_licences(right.licences, case.today)
     licensors_licences = tuple(licence for licence in running_licences if licence.licensee == request.licensor)
     if not licensors_licences:
         return Refused("not-owner")
@@ -395,10 +401,10 @@ def _enter_licence(licence: Licence, case: RuleContext, right: Right) -> Ruling:
     earlier_licences = tuple(filter(_IS_EXCLUSIVE, right.licences))
     if licence.exclusive or licence.parent or any(earlier.parent for earlier in earlier_licences):
         earlier_licences = right.licences
-    earlier_licences = with_ends(earlier_licences)
+    earlier_licences = clip_sublicences(earlier_licences)
 
     candidates = [earlier for earlier in earlier_licences if earlier.until is None or earlier.begins < earlier.until]
-    conflicts = collisions(licence, candidates)
+    conflicts = find_conflicting_licences(licence, candidates)
     numbers_here = {earlier.number for earlier in earlier_licences if earlier.office == case.office}
     if case.law.value("licence.exclusivity_blocks", right.kind) and not numbers_here.isdisjoint(conflicts):
         return _refuse_under_licence_law("exclusive-conflict", "exclusivity_blocks", case, right)

@@ -18,11 +18,11 @@ from ipchain.rights.lifecycle import (
     Role,
     State,
     TransitionRow,
-    cancelling,
-    corrections,
-    dealings,
-    lapsing,
-    restoring,
+    build_cancellation_rows,
+    build_correction_rows,
+    build_dealing_rows,
+    build_lapse_rows,
+    build_restoration_rows,
 )
 
 _FILED = (
@@ -45,10 +45,10 @@ _OPPOSITION_BEFORE = (
     TransitionRow(State.OPPOSED, Event.DECIDE_AGAINST, State.REJECTED, Role.OFFICE, "B", "national law"),
     TransitionRow(State.OPPOSED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "national law"),
     TransitionRow(State.OPPOSED, Event.DISMISS, State.PUBLISHED, Role.OFFICE, "E", "while others may still oppose"),
-    *dealings(State.PUBLISHED, State.OPPOSED),
-    *lapsing(State.WITHDRAWN, State.PUBLISHED, State.OPPOSED),
-    *restoring(State.PUBLISHED, State.WITHDRAWN),
-    *corrections(State.PUBLISHED, State.OPPOSED, State.WITHDRAWN),
+    *build_dealing_rows(State.PUBLISHED, State.OPPOSED),
+    *build_lapse_rows(State.WITHDRAWN, State.PUBLISHED, State.OPPOSED),
+    *build_restoration_rows(State.PUBLISHED, State.WITHDRAWN),
+    *build_correction_rows(State.PUBLISHED, State.OPPOSED, State.WITHDRAWN),
 )
 
 _OPPOSITION_AFTER = (
@@ -59,10 +59,10 @@ _OPPOSITION_AFTER = (
     TransitionRow(State.CHALLENGED, Event.DECIDE_AGAINST, State.INVALIDATED, Role.OFFICE, "H", "CDR Art. 53, 26"),
     TransitionRow(State.CHALLENGED, Event.RENEW, State.CHALLENGED, Role.OWNER, "U", "CDR Art. 13"),
     TransitionRow(State.CHALLENGED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
-    *cancelling(State.INVALIDATED, "CDR Art. 24", State.CHALLENGED),
-    *dealings(State.CHALLENGED),
-    *lapsing(State.EXPIRED, State.CHALLENGED),
-    *corrections(State.CHALLENGED),
+    *build_cancellation_rows(State.INVALIDATED, "CDR Art. 24", State.CHALLENGED),
+    *build_dealing_rows(State.CHALLENGED),
+    *build_lapse_rows(State.EXPIRED, State.CHALLENGED),
+    *build_correction_rows(State.CHALLENGED),
 )
 
 _PROTECTED = (
@@ -73,11 +73,13 @@ _PROTECTED = (
     TransitionRow(State.IN_GRACE, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "CDR Art. 13(3)"),
     TransitionRow(State.IN_GRACE, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
     TransitionRow(State.IN_GRACE, Event.GRACE_PASSED, State.EXPIRED, Role.CALENDAR, "H", "CDR Art. 12, 13"),
-    *cancelling(State.INVALIDATED, "CDR Art. 24", State.REGISTERED, State.IN_GRACE),
-    *dealings(State.REGISTERED, State.IN_GRACE),
-    *lapsing(State.EXPIRED, State.REGISTERED, State.IN_GRACE),
-    *restoring(State.REGISTERED, State.EXPIRED),
-    *corrections(State.REGISTERED, State.IN_GRACE, State.REJECTED, State.SURRENDERED, State.EXPIRED, State.INVALIDATED),
+    *build_cancellation_rows(State.INVALIDATED, "CDR Art. 24", State.REGISTERED, State.IN_GRACE),
+    *build_dealing_rows(State.REGISTERED, State.IN_GRACE),
+    *build_lapse_rows(State.EXPIRED, State.REGISTERED, State.IN_GRACE),
+    *build_restoration_rows(State.REGISTERED, State.EXPIRED),
+    *build_correction_rows(
+        State.REGISTERED, State.IN_GRACE, State.REJECTED, State.SURRENDERED, State.EXPIRED, State.INVALIDATED
+    ),
 )
 
 DESIGN: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(

@@ -20,15 +20,15 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
-from ipchain.rights.calendar import LAST_DAY, add_term, day_after, day_before, end_of_month, sum_of_terms
+from ipchain.rights.calendar import LAST_DAY, add_term, combine_terms, day_after, day_before, end_of_month
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE, ROYALTY, Duty
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.parts import Lapse, RegisterPart, as_of
+from ipchain.rights.parts import Lapse, RegisterPart, advance_part
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import RuleContext
-from ipchain.rights.settling import protected_on
+from ipchain.rights.settling import find_first_protected_day
 
 CURRENCY: Final = "fees.currency"
 
@@ -51,7 +51,7 @@ class Instalment(Struct, frozen=True):
     rises: tuple[date, ...] = ()
     grace_end: date | None = None
 
-    def price(self, on: date) -> int | None:
+    def compute_price(self, on: date) -> int | None:
         """Compute what must be paid on this day, including surcharges. Return None if that is unknown."""
         if on <= self.plain_until:
             return self.amount
@@ -106,7 +106,7 @@ class Schedule(Struct, frozen=True):
         defaults = {RENEWAL_FEE: is_renewable, ANNUAL_FEE: not is_renewable, DECLARATION: kind is Kind.TRADE_MARK}
         return defaults.get(self.name, kind is Kind.DESIGN)
 
-    def unpaid(self, since: date) -> Iterator[Instalment]:
+    def list_unpaid(self, since: date) -> Iterator[Instalment]:
         """Yield the unpaid instalments that fall due from this day on, in order."""
         paid_due_dates = {
             payment.due_on
@@ -138,7 +138,7 @@ class Schedule(Struct, frozen=True):
     def _list_by_calendar(self) -> Iterator[Instalment]:
         """Yield the instalments of a duty that falls due at fixed times after the filing or the registration."""
         part = self.part
-        granted_on = protected_on(as_of(part, LAST_DAY))
+        granted_on = find_first_protected_day(advance_part(part, LAST_DAY))
         filed_on = self.right.filed_on if part.route == "pct" else part.filed_on
         start = granted_on if self.fact("runs_from") == "registration" else filed_on
         owed_while = self.fact("while")
@@ -162,7 +162,7 @@ class Schedule(Struct, frozen=True):
         yield from stated_terms
         if stated_terms and interval:
             for times in count(1):
-                yield sum_of_terms(stated_terms[-1], interval, times)
+                yield combine_terms(stated_terms[-1], interval, times)
 
     def _build_instalment(self, start: date, term: Term, index: int) -> Instalment:
         """Build the instalment that falls due a term after `start`.
@@ -172,14 +172,14 @@ class Schedule(Struct, frozen=True):
         opens = None
         if advance_periods := self.fact("opens"):
             advance_period = advance_periods[min(index, len(advance_periods) - 1)]
-            opens = self._compute_day(start, sum_of_terms(term, advance_period, -1))
+            opens = self._compute_day(start, combine_terms(term, advance_period, -1))
 
-        surcharge_free_term = sum_of_terms(term, self.fact("plain_for") or Term())
-        grace_term = sum_of_terms(term, self.fact("grace") or Term())
+        surcharge_free_term = combine_terms(term, self.fact("plain_for") or Term())
+        grace_term = combine_terms(term, self.fact("grace") or Term())
         rises = []
         if self.fact("surcharge_monthly"):
             for months in range(1, grace_term.months - surcharge_free_term.months):
-                rise_term = sum_of_terms(surcharge_free_term, Term(months=months))
+                rise_term = combine_terms(surcharge_free_term, Term(months=months))
                 rises.append(self._compute_day(start, rise_term, is_period=True))
 
         amount, surcharge = self._compute_amounts(index)
@@ -226,27 +226,27 @@ class Schedule(Struct, frozen=True):
         return sum(amounts[min(index, len(amounts) - 1)] for index in range(class_count))
 
 
-def followed(right: Right, office: OfficeId, name: str) -> Duty | None:
+def find_tracked_duty(right: Right, office: OfficeId, name: str) -> Duty | None:
     """Find the duty of this name, or None if the office's register does not track it."""
     return next((duty for duty in right.items.duties if (duty.office, duty.name) == (office, name)), None)
 
 
-def next_due(duty: Duty, schedule: Schedule) -> Instalment | None:
+def find_next_instalment(duty: Duty, schedule: Schedule) -> Instalment | None:
     """Find the first unpaid instalment, if any. What fell due before the right entered the register counts as paid."""
     since = max(duty.since, schedule.part.stays[0].since)
-    return next(schedule.unpaid(since), None)
+    return next(schedule.list_unpaid(since), None)
 
 
-def begun(right: Right, name: str, case: RuleContext, office: OfficeId | None = None) -> Right:
+def start_tracking_duty(right: Right, name: str, case: RuleContext, office: OfficeId | None = None) -> Right:
     """Return the right with this duty tracked from today on, in the register of `office` or else that of the entry."""
     office = office or case.office
-    if followed(right, office, name):
+    if find_tracked_duty(right, office, name):
         return right
     duty = Duty(office, case.reference, name, case.today)
-    return with_lapses(right.with_items(duties=(*right.items.duties, duty)), case)
+    return update_lapse_dates(right.with_items(duties=(*right.items.duties, duty)), case)
 
 
-def with_lapses(right: Right, case: RuleContext) -> Right:
+def update_lapse_dates(right: Right, case: RuleContext) -> Right:
     """Return the right with the day on which its part in this register lapses if no further duty is performed.
 
     The same is done for the parts that an office's silence will open (`Right.tacit`).
@@ -254,10 +254,10 @@ def with_lapses(right: Right, case: RuleContext) -> Right:
 
     def set_lapse(part: RegisterPart) -> RegisterPart:
         law = case.laws[part.office]
-        if right.kind not in law.kinds or not as_of(part, case.today).is_live:
+        if right.kind not in law.kinds or not advance_part(part, case.today).is_live:
             return part
         lapses = (
-            _lapse(duty, Schedule(duty.name, right, replace(part, lapse=None), law))
+            _find_lapse(duty, Schedule(duty.name, right, replace(part, lapse=None), law))
             for duty in right.items.duties
             if duty.office == part.office and duty.name not in {RENEWAL_FEE, ROYALTY}
         )
@@ -268,9 +268,9 @@ def with_lapses(right: Right, case: RuleContext) -> Right:
     return replace(right, parts=parts, tacit=tuple(map(set_lapse, right.tacit)))
 
 
-def _lapse(duty: Duty, schedule: Schedule) -> Lapse | None:
+def _find_lapse(duty: Duty, schedule: Schedule) -> Lapse | None:
     """Find the lapse that follows if the next instalment is missed. Return None if no instalment is to come."""
-    missed = next_due(duty, schedule)
+    missed = find_next_instalment(duty, schedule)
     if missed is None:
         return None
 

@@ -98,7 +98,7 @@ class MarkIndex:
                 return first_filing.filed_on
         return part.filed_on
 
-    def alike(self, right: Right, office: OfficeId, today: date) -> Iterator[Right]:
+    def find_identical_marks(self, right: Right, office: OfficeId, today: date) -> Iterator[Right]:
         """Yield the other live marks at this office that have the same words and a common class, whoever owns them."""
         if office not in self._offices or right.kind is not Kind.TRADE_MARK:
             return

@@ -13,9 +13,9 @@ from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import RECEIVED_PREFIX, Action, Answer, Import, Received, decode_action
 from ipchain.rights.calendar import add_term
-from ipchain.rights.confidential_action import confidential_action_in
+from ipchain.rights.confidential_action import decode_confidential_action
 from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_profile import USUAL_LIMIT
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT
 
 
 class ParsedEntry(Struct, frozen=True):
@@ -38,7 +38,7 @@ class ParsedEntry(Struct, frozen=True):
     fingerprint: Fingerprint | None = None
 
 
-def read(entry: SignedTransaction) -> ParsedEntry:
+def parse_entry(entry: SignedTransaction) -> ParsedEntry:
     """Parse the entry's transaction and action."""
     try:
         content = entry.content
@@ -53,7 +53,7 @@ def read(entry: SignedTransaction) -> ParsedEntry:
         action = None
         right = RightId("")
 
-    envelope = confidential_action_in(content.payload) if action else None
+    envelope = decode_confidential_action(content.payload) if action else None
     received_on = None
     if action and content.payload.startswith(RECEIVED_PREFIX):
         received_on = decode(content.payload, Received).day
@@ -77,7 +77,7 @@ def read(entry: SignedTransaction) -> ParsedEntry:
     )
 
 
-def counts_from(parsed: ParsedEntry, law: OfficeLaw, today: date) -> date | str:
+def find_effective_date(parsed: ParsedEntry, law: OfficeLaw, today: date) -> date | str:
     """Return the effective date of an entry with a valid legal date, or the code of the reason to refuse it.
 
     `today` is the ledger's date. Depending on the office's law, an entry counts from then or from its date of receipt.
@@ -93,6 +93,6 @@ def counts_from(parsed: ParsedEntry, law: OfficeLaw, today: date) -> date | str:
         return today
 
     received_on = date.fromordinal(stated_receipt or signed_on)
-    if add_term(received_on, law.dated_by.at_most or USUAL_LIMIT) >= today:
+    if add_term(received_on, law.dated_by.at_most or DEFAULT_RECEIPT_LIMIT) >= today:
         return received_on
     return "receipt-too-old" if stated_receipt or law.dated_by.at_most else today

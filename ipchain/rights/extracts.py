@@ -12,13 +12,13 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId, RightId
 from ipchain.rights import clauses
-from ipchain.rights.accounts import Account, accounts_of
+from ipchain.rights.accounts import Account, list_accounts
 from ipchain.rights.calendar import day_before
 from ipchain.rights.items import Interest
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.licences import Licence, with_ends
-from ipchain.rights.lifecycle import OPPOSED, PHASE, Phase, State
+from ipchain.rights.licences import Licence, clip_sublicences
+from ipchain.rights.lifecycle import OPPOSED_STATES, PHASE, Phase, State
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
@@ -74,7 +74,7 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
         return PHASE[State(self.state)]
 
 
-def extracts_of(
+def list_extracts(
     rights: Mapping[RightId, Right], laws: Mapping[OfficeId, OfficeLaw], on: date, only: Iterable[Right] | None = None
 ) -> Iterator[Extract]:
     """Yield an extract for each part in the registers of the offices in `laws`.
@@ -88,7 +88,7 @@ def extracts_of(
                 continue
             law = laws[part.office]
             extract = _build_extract(right, part, rights, on, law)
-            accounts = tuple(accounts_of(right, law, on)) if right.items.duties else ()
+            accounts = tuple(list_accounts(right, law, on)) if right.items.duties else ()
             yield replace(extract, accounts=accounts) if accounts else extract
 
 
@@ -120,7 +120,7 @@ def _build_extract(
     grounds_and_dates = tuple(
         (challenge.ground, challenge.asked_on) for challenge in pending_challenges if challenge.by
     )
-    if not grounds_and_dates and part.state in OPPOSED and part.stays[1:]:
+    if not grounds_and_dates and part.state in OPPOSED_STATES and part.stays[1:]:
         # Earlier editions of the law keep no item for an opposition.
         grounds_and_dates = (("opposition", part.stays[-1].since),)
 
@@ -155,7 +155,7 @@ def _build_extract(
         priority=priority,
         basic_mark=basic_mark,
         licences=tuple(_list_licences(right, office, on)) if right.licences else (),
-        interests=tuple(interest for interest in right.standing_interests(on) if interest.office == office),
+        interests=tuple(interest for interest in right.list_active_interests(on) if interest.office == office),
         remarks=tuple(code for code, applies in remarks.items() if applies),
         challenges=grounds_and_dates,
     )
@@ -165,9 +165,9 @@ def _list_licences(right: Right, office: OfficeId, on: date) -> Iterator[tuple[L
     """Yield the licences that are recorded at this office or cover it, each with the day on which it ended there."""
     part = right.part(office, on)
     local_right = right.for_part(part) if part else right
-    for licence in with_ends(right.licences):
+    for licence in clip_sublicences(right.licences):
         if office == licence.office or office in licence.territory:
-            end = local_right.end_of(licence, office, on)
+            end = local_right.find_licence_end(licence, office, on)
             yield licence, end.day if end else None
 
 

@@ -11,16 +11,16 @@ from ipchain.ledger.interned import interned
 from ipchain.names import OfficeId, RightId
 from ipchain.rights import clauses, priority, routes
 from ipchain.rights.actions import Answer, Extend, Register
-from ipchain.rights.duties import begun
+from ipchain.rights.duties import start_tracking_duty
 from ipchain.rights.earlier_marks import EXAMINED
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import FEES
-from ipchain.rights.law import TABLES, OfficeLaw
+from ipchain.rights.law import LIFE_CYCLE_TABLES, OfficeLaw
 from ipchain.rights.legal_profile import Kind, OppositionMode
 from ipchain.rights.lifecycle import Event, Phase
-from ipchain.rights.parts import RegisterPart, awaiting, declined_part, without_classes
+from ipchain.rights.parts import RegisterPart, build_declined_part, defer_office_steps, strike_classes
 from ipchain.rights.reasons import LINK_REASONS, REASONS
-from ipchain.rights.right import Basis, Designation, Right, shared
+from ipchain.rights.right import Basis, Designation, Right, mark_as_shared
 from ipchain.rights.ruling import Entered, Ledger, Refused, RuleContext, Ruling
 from ipchain.rights.title import sole_title
 
@@ -33,7 +33,7 @@ def register(act: Register, case: RuleContext) -> Ruling:
     kind = _KINDS.get(act.kind)
     if kind is None:
         return Refused("kind-not-kept")
-    if reason := case.law.refusal_of(kind) or _check_formalities(act, kind, case):
+    if reason := case.law.check_kind(kind) or _check_formalities(act, kind, case):
         return Refused(reason)
 
     # Where the law is unknown, a claim of priority or transformation is recorded without examination.
@@ -41,11 +41,11 @@ def register(act: Register, case: RuleContext) -> Ruling:
     claim_period: Grounds | None = None
     if (act.priority_of or act.transforms) and case.law.is_known:
         if case.law.has(clauses.ROUTES):
-            claim = routes.basis_of(act, kind, case)
+            claim = routes.find_basis(act, kind, case)
             if isinstance(claim, Refused):
                 return claim
             basis, claim_period = claim
-        elif refusal := priority.refusal_of_filing(act, kind, case):
+        elif refusal := priority.check_priority_before_2027(act, kind, case):
             return refusal
 
     claim_failure = ""
@@ -72,17 +72,17 @@ def register(act: Register, case: RuleContext) -> Ruling:
     )
     if act.awaits:
         awaited_verbs = [verb for office, verb in act.awaits if office == case.office]
-        right = right.with_part(awaiting(right.parts[0], case.law.kinds[kind], awaited_verbs))
+        right = right.with_part(defer_office_steps(right.parts[0], case.law.kinds[kind], awaited_verbs))
 
     if case.ledger.has_earlier_mark(right, case.office):
-        part = without_clashes(right.parts[0], case, right)
+        part = remove_conflicting_classes(right.parts[0], case, right)
         if part is None:
             return Refused("earlier-mark", case.law.grounds(clauses.EARLIER_MARKS, kind, EXAMINED))
         right = right.with_part(part)
 
     for office, duty_name in act.duties:
         if office in case.laws and duty_name in FEES:
-            right = begun(right, duty_name, case, office)
+            right = start_tracking_duty(right, duty_name, case, office)
     return Entered(right, reason=claim_failure, grounds=claim_period)
 
 
@@ -139,7 +139,7 @@ def extend(act: Extend, case: RuleContext, right: Right, part: RegisterPart) -> 
             return Refused("already-extended")
         covered_offices.add(office)
 
-    extended_right = routes.designate(right, replace(act, route=routes.route_from(case.law, act.route)), case)
+    extended_right = routes.designate(right, replace(act, route=routes.choose_route_from(case.law, act.route)), case)
     if isinstance(extended_right, Refused):
         return extended_right
     is_direct = any(not designation.route for designation in extended_right.awaiting if designation.office in act.to)
@@ -150,7 +150,7 @@ def extend(act: Extend, case: RuleContext, right: Right, part: RegisterPart) -> 
     if extended_right.international:
         involved_offices = (*act.to, extended_right.international.keeper)
     stays_on_this_ledger = neighbours.laws.keys().isdisjoint(involved_offices)
-    return Entered(extended_right if stays_on_this_ledger else shared(extended_right))
+    return Entered(extended_right if stays_on_this_ledger else mark_as_shared(extended_right))
 
 
 def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
@@ -164,7 +164,7 @@ def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
         part = right.part(case.office, case.today)
         if act.accept and part:
             return Entered(right.with_part(part))
-        return Refused("refusal-too-late", routes.to_refuse(designation, case.law, right.kind))
+        return Refused("refusal-too-late", routes.find_refusal_period(designation, case.law, right.kind))
     refusal = obstacle(case.law, right, designation)
     if act.accept and refusal:
         return refusal
@@ -177,7 +177,7 @@ def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
     if refusal:
         grounds = refusal.grounds
     elif part.is_live:
-        grounds = routes.to_enter(right, designation, case.law)
+        grounds = routes.find_entry_period(right, designation, case.law)
     elif not designation.inherits and act.reason in {"", "earlier-mark"}:
         grounds = case.law.grounds(clauses.EARLIER_MARKS, right.kind, EXAMINED)
     return Entered(_end_earlier_items(updated_right, designation, case).with_part(part), grounds=grounds)
@@ -185,11 +185,11 @@ def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
 
 def obstacle(law: OfficeLaw, right: Right, designation: Designation) -> Refused | None:
     """Return the refusal that the office's law requires for a designation, or None. Earlier marks are not examined."""
-    if reason := law.refusal_of(right.kind):
+    if reason := law.check_kind(right.kind):
         return Refused(reason)
     if designation.inherits and not law.value("transfer.partial_goods", right.kind):
         return Refused("partial-not-allowed", law.grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods"))
-    entry_period = routes.to_enter(right, designation, law)
+    entry_period = routes.find_entry_period(right, designation, law)
     if entry_period and entry_period.is_over(designation.asked_on):
         return Refused("route-closed", entry_period)
     return None
@@ -203,37 +203,37 @@ def _open_designated_part(act: Answer, case: RuleContext, right: Right, designat
         if parent_part is not None:
             return replace(parent_part, number="")
     elif act.accept:
-        part = routes.designated_part(right, designation, case.law, case.today)
-        part = awaiting(part, case.law.kinds[right.kind], designation.awaits)
+        part = routes.open_designated_part(right, designation, case.law, case.today)
+        part = defer_office_steps(part, case.law.kinds[right.kind], designation.awaits)
         if part.route and right.international and part.phase is Phase.PROTECTED:
-            part = routes.within_time_to_refuse(part, right.kind, case.law)
+            part = routes.limit_opposition_to_refusal_period(part, right.kind, case.law)
         # An earlier mark may have reached the register after the office signed its acceptance.
-        examined_part = without_clashes(part, case, right)
+        examined_part = remove_conflicting_classes(part, case, right)
         if examined_part is not None:
             return examined_part
 
     law = case.law.kinds.get(right.kind)
-    cycle = law.cycle if law else TABLES[right.kind][OppositionMode.NONE]
-    return declined_part(case.office, cycle, case.today)
+    cycle = law.cycle if law else LIFE_CYCLE_TABLES[right.kind][OppositionMode.NONE]
+    return build_declined_part(case.office, cycle, case.today)
 
 
-def clashing_classes(right: Right, office: OfficeId, ledger: Ledger) -> tuple[int, ...]:
+def find_conflicting_classes(right: Right, office: OfficeId, ledger: Ledger) -> tuple[int, ...]:
     """Find the Nice classes in which a mark conflicts with an earlier mark at this office."""
     return tuple(
         nice_class for nice_class in right.scope if ledger.has_earlier_mark(replace(right, scope=(nice_class,)), office)
     )
 
 
-def without_clashes(part: RegisterPart, case: RuleContext, right: Right) -> RegisterPart | None:
+def remove_conflicting_classes(part: RegisterPart, case: RuleContext, right: Right) -> RegisterPart | None:
     """Remove from a new part the classes that conflict with earlier marks. Return None if it is refused entirely.
 
     Before the edition 2027-01 there is no partial refusal: a conflict in one class defeats the whole application.
     """
     if not case.ledger.has_earlier_mark(right, case.office):
         return part
-    conflicting_classes = clashing_classes(right, case.office, case.ledger)
+    conflicting_classes = find_conflicting_classes(right, case.office, case.ledger)
     if case.law.has(clauses.PARTIAL_REFUSAL) and conflicting_classes != right.scope:
-        return without_classes(part, conflicting_classes, case.today)
+        return strike_classes(part, conflicting_classes, case.today)
     return None
 
 

@@ -5,7 +5,7 @@ imports all its rights or none. A right with a wider territory waits for the oth
 an import of its own.
 
 An existing right can be in a state that a right filed on the ledger passes through at once, such as an application
-that is not yet examined. It therefore follows an extended life-cycle table (`law.table_for_imports`).
+that is not yet examined. It therefore follows an extended life-cycle table (`law.get_import_table`).
 
 Not here: reading an office's files (`ipchain.scenario.holdings`).
 """
@@ -22,13 +22,13 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights.actions import HeldLicence, Holding, Import, Particulars
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.items import Interest
-from ipchain.rights.law import KindLaw, table_for_imports
+from ipchain.rights.law import KindLaw, get_import_table
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.licences import Licence, collisions
+from ipchain.rights.licences import Licence, find_conflicting_licences
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import RegisterPart, existing_part
+from ipchain.rights.parts import RegisterPart, complete_imported_part
 from ipchain.rights.right import Basis, Designation, Right
-from ipchain.rights.routes import resting_on
+from ipchain.rights.routes import link_to_basic_mark
 from ipchain.rights.ruling import Imported, Refused, RuleContext
 from ipchain.rights.title import Title, Token, sole_title
 
@@ -59,7 +59,7 @@ def import_rights(act: Import, case: RuleContext) -> Refused | Imported:
         if reason:
             return Refused(reason)
 
-        part = part_of(holding, case.office, case.law.kinds[_KINDS[holding.kind]], case.today)
+        part = build_imported_part(holding, case.office, case.law.kinds[_KINDS[holding.kind]], case.today)
         if existing_right is not None:
             right = _add_part(existing_right, part, case)
         elif particulars:
@@ -71,12 +71,12 @@ def import_rights(act: Import, case: RuleContext) -> Refused | Imported:
     return Imported(tuple(rights))
 
 
-def part_of(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> RegisterPart:
+def build_imported_part(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> RegisterPart:
     """Build the part of a valid holding in an office's register, before any date-driven change such as expiry."""
     days = (holding.filed_on, holding.published_on, holding.registered_on, holding.expires_on)
     filed_on, published_on, registered_on, expires_on = (date.fromordinal(day) if day else None for day in days)
-    return existing_part(
-        RegisterPart(office, table_for_imports(law.cycle), _STATES[holding.state], holding.number, filed_on or today),
+    return complete_imported_part(
+        RegisterPart(office, get_import_table(law.cycle), _STATES[holding.state], holding.number, filed_on or today),
         law,
         today,
         published_on=published_on,
@@ -90,13 +90,13 @@ def _check_holding(holding: Holding, existing_right: Right | None, case: RuleCon
     kind = _KINDS.get(holding.kind)
     if kind is None:
         return "kind-not-kept"
-    if reason := case.law.refusal_of(kind):
+    if reason := case.law.check_kind(kind):
         return reason
     if existing_right is not None:
         awaits_this_office = existing_right.kind is kind and existing_right.designation(case.office) is not None
         if not awaits_this_office:
             return "right-exists"
-    if _STATES.get(holding.state) not in table_for_imports(case.law.kinds[kind].cycle).imported:
+    if _STATES.get(holding.state) not in get_import_table(case.law.kinds[kind].cycle).imported:
         return "life-cycle"
     if holding.number and not case.ledger.number_is_free(case.office, kind, holding.number):
         return "number-taken"
@@ -161,7 +161,7 @@ def _add_particulars(right: Right, particulars: Particulars, case: RuleContext) 
     right = right.with_items(interests=tuple(pledges))
 
     if particulars.basic_mark:
-        return resting_on(right, particulars.basic_mark, OfficeId(particulars.basic_at), case)
+        return link_to_basic_mark(right, particulars.basic_mark, OfficeId(particulars.basic_at), case)
     return right
 
 
@@ -172,7 +172,7 @@ def _build_right(
     licences: list[Licence] = []
     for imported_licence, classes in zip(holding.licences, chain(licence_goods, repeat(())), strict=False):
         licence = replace(_build_licence(imported_licence, len(licences) + 1, holding, part, case), goods=classes)
-        licences.append(replace(licence, conflicts=collisions(licence, licences)))
+        licences.append(replace(licence, conflicts=find_conflicting_licences(licence, licences)))
     return Right(
         id=holding.right,
         kind=_KINDS[holding.kind],

@@ -18,8 +18,8 @@ from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, Discharge, Insolvency, License, Pledge, Seize, Surrender
 from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.items import Interest, MissingFact
-from ipchain.rights.legal_profile import path_for
-from ipchain.rights.licences import goods_overlap, running
+from ipchain.rights.legal_profile import resolve_fact_path
+from ipchain.rights.licences import goods_overlap, list_running_licences
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
@@ -31,7 +31,7 @@ def pledge(act: Pledge, case: RuleContext, right: Right, part: RegisterPart) -> 
         return Refused("name-missing")
     if act.by == act.to:
         return Refused("same-party")
-    if reason := refusal_of_contract(act.signed_on, case):
+    if reason := check_contract_date(act.signed_on, case):
         return Refused(reason)
     if not set(act.part_of) <= set(right.classes_in(part)):
         return Refused("goods-outside-right")
@@ -39,7 +39,7 @@ def pledge(act: Pledge, case: RuleContext, right: Right, part: RegisterPart) -> 
         return Refused("frozen")
     if not right.title.share_of(act.by):
         return Refused("not-owner")
-    consent = with_consent(act, Disposal("pledge", (act.by, act.to), (case.office,)), case, right)
+    consent = check_consent(act, Disposal("pledge", (act.by, act.to), (case.office,)), case, right)
     if isinstance(consent, Refused):
         return consent
     updated_right = consent
@@ -67,7 +67,7 @@ def seize(act: Seize, case: RuleContext, right: Right, _part: RegisterPart) -> R
     return _add_interest(Interest(case.office, case.reference, "seizure", act.by, PartyId(""), (), case.today), right)
 
 
-def insolvency(act: Insolvency, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
+def record_insolvency(act: Insolvency, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
     """Record that an owner is insolvent, and that an administrator controls its share."""
     if not act.of or not act.administrator:
         return Refused("name-missing")
@@ -120,7 +120,7 @@ class Disposal(Struct, frozen=True):
     offices: Collection[OfficeId]
 
 
-def refusal_of_contract(signed_on: int, case: RuleContext) -> str:
+def check_contract_date(signed_on: int, case: RuleContext) -> str:
     """Return the reason code for an invalid contract date, or "" if the date is valid or absent."""
     if signed_on and not is_ordinal(signed_on):
         return "date-impossible"
@@ -132,7 +132,7 @@ def is_frozen(act: OwnersAct, case: RuleContext, parts: Collection[RegisterPart]
     return any(part.frozen_by and not (act.ordered and part.office == case.office) for part in parts)
 
 
-def with_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: Right) -> Right | Refused:
+def check_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: Right) -> Right | Refused:
     """Check the consents to a disposal. Return a refusal, or the right with a note of each fact that the law lacks.
 
     A court's order replaces every consent in the register that it binds.
@@ -140,8 +140,10 @@ def with_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: R
     if not case.law.has(clauses.CONSENT):
         return right
     owners = {token.owner for token in right.title.tokens}
-    licensees = {licence.licensee for licence in running(right.licences, case.today)} if act.consent else ()
-    interests = right.standing_interests(case.today)
+    licensees = (
+        {licence.licensee for licence in list_running_licences(right.licences, case.today)} if act.consent else ()
+    )
+    interests = right.list_active_interests(case.today)
     interested_parties = {*owners, *licensees, *(interest.holder for interest in interests), *disposal.parties}
     if not set(act.consent) <= interested_parties:
         return Refused("consent-by-stranger")
@@ -159,9 +161,9 @@ def with_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: R
     missing_parties: set[PartyId] = set()
     grounds = None
     for office in offices:
-        for role, parties in _concerned(act, disposal, case, right, office):
+        for role, parties in _list_consent_groups(act, disposal, case, right, office):
             law = case.laws[office]
-            path = path_for(f"registers.KIND.consent.{disposal.word}.{role}", right.kind)
+            path = resolve_fact_path(f"registers.KIND.consent.{disposal.word}.{role}", right.kind)
             # A consent that every licence needs is needed for an exclusive one too.
             general_path = path.replace("exclusive_license", "license")
             is_required = law.value(general_path) or law.value(path)
@@ -184,7 +186,7 @@ def with_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: R
     return right
 
 
-def _concerned(
+def _list_consent_groups(
     act: OwnersAct, disposal: Disposal, case: RuleContext, right: Right, office: OfficeId
 ) -> Iterator[tuple[str, Iterable[PartyId]]]:
     """Yield each group whose consent this register's law may require: its key in the office files, and its members."""
@@ -193,7 +195,7 @@ def _concerned(
         yield "co_owners", set() if act.ordered else {token.owner for token in right.title.tokens}
 
     pledgees = set()
-    for interest in right.standing_interests(case.today):
+    for interest in right.list_active_interests(case.today):
         if interest.sort != "pledge" or interest.office != office or not goods_overlap(interest.goods, act.part_of):
             continue
         # The pledge of a co-owner's share does not concern the other shares. A former owner's pledge concerns all.
@@ -207,6 +209,6 @@ def _concerned(
 
 def _find_licensees(act: OwnersAct, case: RuleContext, right: Right, office: OfficeId) -> Iterator[PartyId]:
     """Yield the licensees whom the act affects at this office. This is lazy, because a right may have thousands."""
-    for licence in running(right.licences, case.today):
+    for licence in list_running_licences(right.licences, case.today):
         if office in licence.territory and goods_overlap(licence.goods, act.part_of):
             yield licence.licensee

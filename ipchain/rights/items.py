@@ -14,7 +14,7 @@ from msgspec import Struct
 from ipchain.identity.confidential import Length
 from ipchain.names import Digest, OfficeId, PartyId, RightId
 
-GROUNDS: Final = ("opposition", "non-use", "invalidity", "title")
+CHALLENGE_GROUNDS: Final = ("opposition", "non-use", "invalidity", "title")
 """The grounds on which a right can be challenged."""
 
 ANNUAL_FEE: Final = "annual-fee"
@@ -162,13 +162,13 @@ class Deposited(Struct, frozen=True, array_like=True):
     @property
     def record(self) -> RightId:
         """The name of the record in which it is shared with other ledgers: its right's, or else one of its own."""
-        return self.right or record_alone(*self.key)
+        return self.right or format_deposit_record_name(*self.key)
 
     def is_erased(self, on: date) -> bool:
         """Return whether the contents count as erased on this day."""
         return self.erased_on is not None and self.erased_on <= on
 
-    def asks_code_at(self, office: OfficeId) -> bool:
+    def requires_code_at(self, office: OfficeId) -> bool:
         """Return whether this office releases the contents only against the access code."""
         return self.has_code and office == self.office and self.published_on is None
 
@@ -177,7 +177,7 @@ class Deposited(Struct, frozen=True, array_like=True):
         return office in self.holders or self.published_on is not None
 
 
-def record_alone(office: OfficeId, reference: str) -> RightId:
+def format_deposit_record_name(office: OfficeId, reference: str) -> RightId:
     """Format the name of the record of a deposit that belongs to no right."""
     return RightId(f"deposit {office} {reference}")
 

@@ -4,13 +4,13 @@ from ipchain.identity.confidential import Fingerprint
 from ipchain.rights import clauses
 from ipchain.rights.actions import VERB_OF, Action, Deposit, Erase, HandOut, Import, Publish
 from ipchain.rights.acts import ACTS, ActKind
-from ipchain.rights.deposits import with_deposit
-from ipchain.rights.duties import with_lapses
+from ipchain.rights.deposits import attach_deposit
+from ipchain.rights.duties import update_lapse_dates
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.lifecycle import Event
 from ipchain.rights.right import Right
-from ipchain.rights.royalties import owed_once
+from ipchain.rights.royalties import drop_parent_royalties
 from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
 
 
@@ -20,14 +20,14 @@ def judge(act: Action, case: RuleContext, fingerprint: Fingerprint | None = None
     `fingerprint` identifies the confidential contents that are deposited with the action, if any.
     """
     if fingerprint is None:
-        return Refused("unreadable") if type(act) is Deposit else _judge(act, case)
+        return Refused("unreadable") if type(act) is Deposit else _check_and_apply(act, case)
     if not case.law.has(clauses.DEPOSITS) or isinstance(act, HandOut | Publish | Erase | Import):
         return Refused("unreadable")
-    ruling = _judge(act, case)
-    return ruling if isinstance(ruling, Refused) else with_deposit(ruling, act, fingerprint, case)
+    ruling = _check_and_apply(act, case)
+    return ruling if isinstance(ruling, Refused) else attach_deposit(ruling, act, fingerprint, case)
 
 
-def _judge(act: Action, case: RuleContext) -> Ruling | Imported:
+def _check_and_apply(act: Action, case: RuleContext) -> Ruling | Imported:
     """Run the shared checks and then the verb's rule. A rule gets the right, and the part, only if it needs them."""
     act_kind = ACTS[VERB_OF[type(act)]]
     if not act_kind.is_readable(act, case.law):
@@ -44,7 +44,7 @@ def _judge(act: Action, case: RuleContext) -> Ruling | Imported:
     if act_kind.needs == "right":
         return _add_to_history(act_kind.rule(act, case, right), case)
 
-    reason = "" if right.abroad is None else _refusal_without_title(act_kind, right)
+    reason = "" if right.abroad is None else _check_title_location(act_kind, right)
     if reason:
         return Refused(reason)
     part = right.part(case.office, case.today)
@@ -78,7 +78,7 @@ def _find_prohibition(act: Action, act_kind: ActKind, case: RuleContext, right: 
     return None
 
 
-def _refusal_without_title(act_kind: ActKind, right: Right) -> str:
+def _check_title_location(act_kind: ActKind, right: Right) -> str:
     """Return the reason code if the act needs a title that this ledger does not have, else "".
 
     A ledger that has sent the title away enters no dealing until it has the answer. Only the ledger with the title
@@ -98,13 +98,13 @@ def _add_to_history(ruling: Ruling | Imported, case: RuleContext) -> Ruling | Im
     right = ruling.right
     division = ruling.divided
     if right.items.duties:
-        right = with_lapses(right, case)
+        right = update_lapse_dates(right, case)
         if division is not None:
-            division = owed_once(division, ruling.right)
+            division = drop_parent_royalties(division, ruling.right)
     return Entered(right.entered(case.at), ruling.outcome, division, grounds=ruling.grounds)
 
 
-def is_order(act: Action, law: OfficeLaw) -> bool:
+def is_court_order(act: Action, law: OfficeLaw) -> bool:
     """Return whether this action, if a court signs it, is an order for the register that the court binds.
 
     A dealing counts only if it is marked as `ordered`.

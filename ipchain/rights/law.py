@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
-from ipchain.rights.calendar import ClosingDays, add_term, day_after, day_before, end_of_month, last_day
+from ipchain.rights.calendar import ClosingDays, add_term, compute_last_day, day_after, day_before, end_of_month
 from ipchain.rights.design import DESIGN
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_profile import (
@@ -29,16 +29,26 @@ from ipchain.rights.legal_profile import (
     TermStart,
     TransferRules,
     Transition,
-    path_for,
+    resolve_fact_path,
 )
-from ipchain.rights.lifecycle import PHASE, Event, LifeCycle, Phase, Role, State, TransitionRow, corrections, dealings
+from ipchain.rights.lifecycle import (
+    PHASE,
+    Event,
+    LifeCycle,
+    Phase,
+    Role,
+    State,
+    TransitionRow,
+    build_correction_rows,
+    build_dealing_rows,
+)
 from ipchain.rights.patent import PATENT
 from ipchain.rights.trademark import TRADE_MARK
-from ipchain.rights.unknown_law import recording_table
+from ipchain.rights.unknown_law import build_unknown_law_cycle
 from ipchain.rights.unregistered import UNREGISTERED
 from ipchain.structs import replaceable
 
-TABLES: Final[Mapping[Kind, Mapping[OppositionMode, LifeCycle]]] = MappingProxyType(
+LIFE_CYCLE_TABLES: Final[Mapping[Kind, Mapping[OppositionMode, LifeCycle]]] = MappingProxyType(
     {
         Kind.TRADE_MARK: TRADE_MARK,
         Kind.PATENT: PATENT,
@@ -110,7 +120,7 @@ class KindLaw(Struct, frozen=True):
         """Return the first day on which an act is too late, for a period that begins with an event on `start`."""
         if self.closing is None:
             return add_term(start, length)
-        return day_after(last_day(start, length, self.closing))
+        return day_after(compute_last_day(start, length, self.closing))
 
     def term_over(self, start: date, length: Term) -> date:
         """Return the first day after a term of protection. Closing days do not move it."""
@@ -127,7 +137,7 @@ class KindLaw(Struct, frozen=True):
     @property
     def cycle(self) -> LifeCycle:
         """The life-cycle table."""
-        return TABLES[self.kind][self.mode] if self.is_known else recording_table(self.kind)
+        return LIFE_CYCLE_TABLES[self.kind][self.mode] if self.is_known else build_unknown_law_cycle(self.kind)
 
 
 @replaceable
@@ -175,7 +185,7 @@ class OfficeLaw(Struct, frozen=True):
 
     def last_day(self, start: date, length: Term) -> date:
         """Return the last day on which this office accepts an act, in a period triggered by an event on `start`."""
-        return last_day(start, length, self.closing)
+        return compute_last_day(start, length, self.closing)
 
     def grounds(
         self,
@@ -186,7 +196,7 @@ class OfficeLaw(Struct, frozen=True):
         last_day: date | None = None,
     ) -> Grounds:
         """Build grounds from a clause and the facts at these paths. An office without a file has no facts to cite."""
-        facts = tuple((path_for(path, kind), self.profile.fact(path, kind)) for path in paths if self.is_known)
+        facts = tuple((resolve_fact_path(path, kind), self.profile.fact(path, kind)) for path in paths if self.is_known)
         return Grounds(clause, self.office, kind, facts, first_day, last_day, last_day)
 
     def period(self, clause: clauses.Clause, kind: Kind | None, start: date, length: Term, *paths: str) -> Grounds:
@@ -206,14 +216,14 @@ class OfficeLaw(Struct, frozen=True):
         """Return those of these paths at which the office's file states a fact."""
         return tuple(path for path in paths if self.profile.fact(path, kind))
 
-    def refusal_of(self, kind: Kind) -> str:
+    def check_kind(self, kind: Kind) -> str:
         """Return the reason code for which this office cannot accept a right of the kind, or "" if it can."""
         if kind not in self.kept:
             return "kind-not-kept"
         return "" if kind in self.kinds else "law-not-stated"
 
 
-def office_law(profile: LegalProfile) -> OfficeLaw:
+def build_office_law(profile: LegalProfile) -> OfficeLaw:
     """Extract from a profile the values that the rules use."""
     kinds = {
         kind: _build_kind_law(profile, kind)
@@ -226,38 +236,40 @@ def office_law(profile: LegalProfile) -> OfficeLaw:
         kinds=MappingProxyType(kinds),
         examines_earlier_marks=profile.earlier_marks is not None and profile.earlier_marks.value,
         profile=profile,
-        closing=closing_days(profile),
+        closing=build_closing_days(profile),
         dated_by=profile.dated_by if profile.has(clauses.RECEIPT) else DatedBy("order"),
         is_known=profile.is_known,
     )
 
 
-def closing_days(profile: LegalProfile) -> ClosingDays:
+def build_closing_days(profile: LegalProfile) -> ClosingDays:
     """Collect the days on which the office is known to be closed."""
     weekend = profile.fact("calendar.weekend")
     return ClosingDays(weekend.value if weekend else frozenset(), profile.closed)
 
 
-def laws_of(profiles: Mapping[OfficeId, LegalProfile]) -> dict[OfficeId, OfficeLaw]:
+def build_office_laws(profiles: Mapping[OfficeId, LegalProfile]) -> dict[OfficeId, OfficeLaw]:
     """Build the law of every office from its profile."""
-    return {office: office_law(profile) for office, profile in profiles.items()}
+    return {office: build_office_law(profile) for office, profile in profiles.items()}
 
 
-def without_kinds(laws: Mapping[OfficeId, OfficeLaw], courts: Collection[OfficeId]) -> Mapping[OfficeId, OfficeLaw]:
+def clear_kinds_of_courts(
+    laws: Mapping[OfficeId, OfficeLaw], courts: Collection[OfficeId]
+) -> Mapping[OfficeId, OfficeLaw]:
     """Return the laws with no kinds of right for the courts, because a court keeps no register."""
     if not courts:
         return laws
     return {code: replace(law, kept=frozenset()) if code in courts else law for code, law in laws.items()}
 
 
-def law_in(version: str) -> str:
+def parse_law_version(version: str) -> str:
     """Return the law that an `upgrade` to this version adopts, as in `law 2026-12`; empty for any other version."""
     match = re.fullmatch(r"law ([0-9]{4}-[0-9]{2}(?: \{.*)?)", version)
     return match[1] if match else ""
 
 
 def _build_kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
-    closing = closing_days(profile) if profile.has(clauses.LAST_DAY_COUNTS) else None
+    closing = build_closing_days(profile) if profile.has(clauses.LAST_DAY_COUNTS) else None
     if not profile.is_known:
         return KindLaw(
             kind=kind,
@@ -288,12 +300,12 @@ def _build_kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
         ends=ends.value if ends else "anniversary",
         renewal_opens=renewal_opens.value if renewal_opens else None,
         at_least=at_least.value if at_least else None,
-        transitions=profile.transitions_of(kind),
+        transitions=profile.list_transitions(kind),
         keeps_entered=profile.has(clauses.STATED_DAYS),
     )
 
 
-def table_for_imports(cycle: LifeCycle) -> LifeCycle:
+def get_import_table(cycle: LifeCycle) -> LifeCycle:
     """Return the table that replaces `cycle` for a right that is imported, or that stays `filed` until an entry."""
     return cycle if cycle.imported else _build_import_tables()[cycle.name]
 
@@ -312,8 +324,8 @@ def _build_import_table(cycle: LifeCycle, family: Mapping[OppositionMode, LifeCy
         TransitionRow(State.FILED, Event.DECIDE_FOR, cycle.opened, Role.OFFICE, "D", source),
         TransitionRow(State.FILED, Event.DECIDE_AGAINST, rows[State.NONE, Event.DECLINE].to, Role.OFFICE, "B", source),
         TransitionRow(State.FILED, Event.SURRENDER, withdrawal.to, Role.OWNER, "B", source),
-        *dealings(State.FILED),
-        *corrections(State.FILED),
+        *build_dealing_rows(State.FILED),
+        *build_correction_rows(State.FILED),
     )
     states = frozenset(state for state, _ in rows) - {State.NONE}
     return LifeCycle(f"{cycle.name}, imported", cycle.opening, (*rows.values(), *filed_rows), imported=states)
@@ -322,4 +334,8 @@ def _build_import_table(cycle: LifeCycle, family: Mapping[OppositionMode, LifeCy
 @cache
 def _build_import_tables() -> Mapping[str, LifeCycle]:
     """Build all import tables, by the name of the table that each extends."""
-    return {cycle.name: _build_import_table(cycle, family) for family in TABLES.values() for cycle in family.values()}
+    return {
+        cycle.name: _build_import_table(cycle, family)
+        for family in LIFE_CYCLE_TABLES.values()
+        for cycle in family.values()
+    }

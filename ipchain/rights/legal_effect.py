@@ -1,4 +1,4 @@
-"""The legal effect of an act at one office on one day. Every legal statement about an act comes from `effect_of`.
+"""The legal effect of an act at one office on one day. All legal statements come from `find_legal_effect`.
 
 A flaw in the entry decides first, then the end of the right or the licence, then the rank against a rival deal, and
 last the class of effect (`legal_profile.Effect`) that the office's law gives to a recordal. Where the office's profile
@@ -20,7 +20,7 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId
 from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalProfile, OptOut, Term, path_for
+from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalProfile, OptOut, Term, resolve_fact_path
 from ipchain.structs import replaceable
 
 INTERNATIONAL_BUREAU: Final = OfficeId("IB")
@@ -29,16 +29,16 @@ INTERNATIONAL_BUREAU: Final = OfficeId("IB")
 UNRECORDABLE_BINDS: Final = "registers.KIND.rank.unrecordable_binds"
 """The path of the fact that a licence which the register does not record still binds third parties."""
 
-Has = Literal["yes", "no", "unknown"]
+HasEffect = Literal["yes", "no", "unknown"]
 """Whether an act is effective against third parties at an office."""
 
 Standing = Literal["in-effect", "ended", "no-effect", "contested", "unknown"]
-"""A finer form of `Has`: "ended" is a special case of "no", and "contested" of "unknown"."""
+"""A finer form of `HasEffect`: "ended" is a special case of "no", and "contested" of "unknown"."""
 
-OVERTURNED: Final[Mapping[str, Has]] = {"sale-undone": "no", "title-lost": "unknown"}
+OVERTURNED: Final[Mapping[str, HasEffect]] = {"sale-undone": "no", "title-lost": "unknown"}
 """The flaws from an upheld challenge to the title, with the effect left: of a sale, and of a licence or pledge."""
 
-FLAWS: Final[Mapping[str, Has]] = {
+FLAWS: Final[Mapping[str, HasEffect]] = {
     **OVERTURNED,
     "entry-revoked": "no",
     "signed-by-thief": "unknown",
@@ -49,7 +49,7 @@ FLAWS: Final[Mapping[str, Has]] = {
 }
 """Why an entry is not taken at face value, and what is left of its effect."""
 
-ENDS: Final = ("discharged", "licence-ended", "ended-with-parent", "ended-with-right", "ended-with-goods")
+END_REASONS: Final = ("discharged", "licence-ended", "ended-with-parent", "ended-with-right", "ended-with-goods")
 """The reasons why an act has ended. The accompanying fact `on` is the first day without effect."""
 
 PLEDGE_EFFECT: Final = "registers.KIND.rank.pledge_effect"
@@ -66,7 +66,7 @@ class Route(Enum):
 
 
 class End(Struct, frozen=True):
-    """The end of an act: it has no effect from `day` on, for one of the reasons in `ENDS`."""
+    """The end of an act: it has no effect from `day` on, for one of the reasons in `END_REASONS`."""
 
     reason: str
     day: date
@@ -117,7 +117,7 @@ class LegalEffect(Struct, frozen=True):
     """
 
     effect: Effect | None
-    has_effect: Has
+    has_effect: HasEffect
     since: date | None
     reason: str
     facts: tuple[tuple[str, str], ...] = ()
@@ -162,57 +162,57 @@ EFFECT_REASONS: Final = (
     "rank-unknown",
     "grantor-not-owner",
     *FLAWS,
-    *ENDS,
+    *END_REASONS,
 )
 """Why an act has or lacks effect at an office. Each code is a key in the section `legal` of the language files."""
 
 
-def effect_of(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
+def find_legal_effect(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
     """Find the effect of the dealing at the profile's office, on the legal date `today`."""
     if dealing.flaw:
-        return flawed(dealing.flaw)
+        return build_flawed_effect(dealing.flaw)
     if not dealing.has_right:
         return LegalEffect(None, "no", None, "no-right-here")
 
     effect = UNDER_UNKNOWN_LAW
     if profile.is_known:
-        effect = _by_class(dealing, profile, route, today)
+        effect = _find_effect_by_route(dealing, profile, route, today)
         if dealing.rank:
             effect = replace(dealing.rank, effect=effect.effect)
 
     was_refused_without_effect = dealing.entered_on is None and effect.has_effect == "no"
     if dealing.end is not None and not was_refused_without_effect:
-        return ended(dealing.end, profile, dealing.kind)
+        return build_ended_effect(dealing.end, profile, dealing.kind)
     return effect
 
 
-def graver(flaw: str, new_flaw: str) -> str:
+def choose_decisive_flaw(flaw: str, new_flaw: str) -> str:
     """Choose which of two flaws counts; either may be empty. A decision on the title overrides a mere doubt."""
     return new_flaw if new_flaw in OVERTURNED and FLAWS.get(flaw) != "no" else flaw
 
 
-def flawed(flaw: str) -> LegalEffect:
+def build_flawed_effect(flaw: str) -> LegalEffect:
     """Build the effect of an entry with this flaw."""
     return LegalEffect(None, FLAWS[flaw], None, flaw)
 
 
-def ended(end: End, profile: LegalProfile, kind: Kind) -> LegalEffect:
+def build_ended_effect(end: End, profile: LegalProfile, kind: Kind) -> LegalEffect:
     """Build the effect of an act that has ended. If the right expired, cite its term of protection."""
     protection = profile.protection.get(kind) if end.is_expiry else None
-    grounds = (ground(f"registers.{kind.value}.protection.term", protection.term),) if protection else ()
+    grounds = (build_ground(f"registers.{kind.value}.protection.term", protection.term),) if protection else ()
     return LegalEffect(None, "no", None, end.reason, (("on", end.day.isoformat()),), grounds)
 
 
-def standing_of(has_effect: str, reason: str) -> Standing:
+def classify_standing(has_effect: str, reason: str) -> Standing:
     """Classify an act by whether it has effect, and why."""
     if has_effect == "unknown":
         return "contested" if reason in FLAWS else "unknown"
     if has_effect == "yes":
         return "in-effect"
-    return "ended" if reason in ENDS else "no-effect"
+    return "ended" if reason in END_REASONS else "no-effect"
 
 
-def _by_class(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
+def _find_effect_by_route(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
     """Decide whether the entry counts as a recordal at this office, and apply the office's law to it."""
     # The international register is authoritative for the owner of a designation (Madrid Protocol Art. 9, Rule 27).
     if route is not Route.INTERNATIONAL or (dealing.verb == "assign" and dealing.by_madrid):
@@ -225,7 +225,7 @@ def _by_class(dealing: Dealing, profile: LegalProfile, route: Route, today: date
     recognition = profile.madrid.ib_licence_effect
     if recognition is None:
         return LegalEffect(None, "unknown", None, "international-entry-not-stated")
-    deciding_ground = ground("madrid.ib_licence_effect", recognition)
+    deciding_ground = build_ground("madrid.ib_licence_effect", recognition)
     if recognition.value:
         effect = _apply_office_law(dealing, profile, is_recorded=dealing.entered_on is not None, today=today)
         return replace(effect, grounds=(deciding_ground, *effect.grounds))
@@ -233,11 +233,13 @@ def _by_class(dealing: Dealing, profile: LegalProfile, route: Route, today: date
     opt_out = profile.madrid.ib_licence_opt_out
     if opt_out is None:
         return LegalEffect(Effect.NONE, "no", None, _OPT_OUT_REASONS[None], grounds=(deciding_ground,))
-    grounds = (deciding_ground, ground("madrid.ib_licence_opt_out", opt_out))
+    grounds = (deciding_ground, build_ground("madrid.ib_licence_opt_out", opt_out))
     return LegalEffect(Effect.NONE, "no", None, _OPT_OUT_REASONS[opt_out.value], grounds=grounds)
 
 
-def class_of(verb: Literal["assign", "license"], kind: Kind, profile: LegalProfile) -> tuple[str, Fact[Effect]]:
+def find_effect_class(
+    verb: Literal["assign", "license"], kind: Kind, profile: LegalProfile
+) -> tuple[str, Fact[Effect]]:
     """Find the fact that states the effect of recording such a dealing in this kind of right, with its path."""
     rules, group = (profile.licence, "licence") if verb == "license" else (profile.transfer, "transfer")
     if kind in rules.effect_by_kind:
@@ -245,7 +247,7 @@ def class_of(verb: Literal["assign", "license"], kind: Kind, profile: LegalProfi
     return f"{group}.effect", rules.effect
 
 
-def ground(path: str, fact: Fact[object]) -> Ground:
+def build_ground(path: str, fact: Fact[object]) -> Ground:
     """Cite the fact at this path as a ground, with its value written as in the office file."""
     return Ground(path, _format_value(fact.value), fact.source, fact.as_of, fact.confidence, fact.note)
 
@@ -266,15 +268,15 @@ def _apply_office_law(dealing: Dealing, profile: LegalProfile, *, is_recorded: b
         pledge_effect = profile.fact(PLEDGE_EFFECT, dealing.kind)
         if pledge_effect is None:
             return LegalEffect(None, "unknown", None, "class-not-stated")
-        path = path_for(PLEDGE_EFFECT, dealing.kind)
+        path = resolve_fact_path(PLEDGE_EFFECT, dealing.kind)
         effect_class = pledge_effect
     else:
-        path, effect_class = class_of(dealing.verb, dealing.kind, profile)
-    citation = ground(path, effect_class)
+        path, effect_class = find_effect_class(dealing.verb, dealing.kind, profile)
+    citation = build_ground(path, effect_class)
 
     exemption = profile.fact(UNRECORDABLE_BINDS, dealing.kind)
     if dealing.refusal == "licence-not-recordable" and exemption is not None and exemption.value:
-        citation = ground(path_for(UNRECORDABLE_BINDS, dealing.kind), exemption)
+        citation = build_ground(resolve_fact_path(UNRECORDABLE_BINDS, dealing.kind), exemption)
         return LegalEffect(Effect.DECLARATORY, "yes", dealing.contract_on, "by-contract", grounds=(citation,))
     if dealing.refusal in _UNRECORDABLE_REASONS and effect_class.value is not Effect.NONE:
         facts = (("refusal", dealing.refusal),)
@@ -312,7 +314,7 @@ def _judge_race_notice_recorded(dealing: Dealing, profile: LegalProfile, citatio
         dealing.contract_on if is_in_time else dealing.entered_on,
         "recorded-in-time" if is_in_time else "recorded-late",
         (("term", _format_value(time_limit.value)),),
-        (citation, ground("transfer.record_within", time_limit)),
+        (citation, build_ground("transfer.record_within", time_limit)),
     )
 
 
@@ -329,7 +331,7 @@ def _judge_race_notice_unrecorded(
         None,
         "time-to-record-runs" if can_still_record else "not-recorded-in-time",
         (("term", _format_value(time_limit.value)),),
-        (citation, ground("transfer.record_within", time_limit)),
+        (citation, build_ground("transfer.record_within", time_limit)),
     )
 
 

@@ -120,14 +120,14 @@ class DatedBy(Struct, frozen=True):
     """The consortium's rule on the day from which an act counts: its receipt at the office, or its place in the ledger.
 
     A receipt may lie `at_most` before the ledger's day, and an older entry is refused. Without `at_most` the limit is
-    `USUAL_LIMIT`, and an entry that a network partition delayed for longer counts from the ledger's day.
+    `DEFAULT_RECEIPT_LIMIT`, and an entry that a network partition delayed for longer counts from the ledger's day.
     """
 
     model: Literal["receipt", "order"] = "receipt"
     at_most: Term | None = None
 
 
-USUAL_LIMIT: Final = Term(days=14)
+DEFAULT_RECEIPT_LIMIT: Final = Term(days=14)
 
 NO_LIMIT: Final = "no limit"
 NOT_OFFERED: Final = "not offered"
@@ -262,7 +262,7 @@ class LegalProfile(Struct, frozen=True):
         is_new = edition >= EDITION_2027
         return replace(self, edition=edition, since_2027=is_new, facts=self.facts if is_new else {})
 
-    def transitions_of(self, kind: Kind) -> tuple[Transition, ...]:
+    def list_transitions(self, kind: Kind) -> tuple[Transition, ...]:
         """List a kind's transitional law, newest first. If two cover a right and state a fact, the older holds."""
         return tuple(
             transition for transition in self.transitions if transition.kind is kind and self.has(TRANSITIONAL_LAW)
@@ -274,7 +274,7 @@ class LegalProfile(Struct, frozen=True):
         Call this on the current law only: the result has no transitions left.
         """
         older_facts: dict[str, Fact[Any]] = {}
-        for transition in self.transitions_of(kind):
+        for transition in self.list_transitions(kind):
             if transition.covers(filed_on, registered_on):
                 older_facts.update(transition.facts)
         if not older_facts:
@@ -295,7 +295,7 @@ class LegalProfile(Struct, frozen=True):
         `kind` takes the place of `KIND` in the path. Under `licence` and `transfer` it selects `KEY_by_kind.KIND`;
         without that, the general fact answers, which cites the law of the office's first kind of right.
         """
-        path = path_for(path, kind)
+        path = resolve_fact_path(path, kind)
         if path in self.facts:
             return self.facts[path]
         match path.split("."):
@@ -326,6 +326,6 @@ def _as_fact(field: object) -> Fact[Any] | None:
     return field if isinstance(field, Fact) else None
 
 
-def path_for(path: str, kind: Kind | None) -> str:
+def resolve_fact_path(path: str, kind: Kind | None) -> str:
     """Return the path of a fact with `KIND` replaced by this kind of right."""
     return path if kind is None else path.replace("KIND", kind.value)

@@ -47,7 +47,7 @@ class Licence(Struct, frozen=True, array_like=True):
         return self.begins <= on and (self.until is None or on < self.until)
 
 
-def with_ends(licences: Sequence[Licence]) -> tuple[Licence, ...]:
+def clip_sublicences(licences: Sequence[Licence]) -> tuple[Licence, ...]:
     """Return the licences with each sub-licence ending no later than its parent, which may have been ended early."""
     by_number: dict[int, Licence] = {}
     for licence in licences:
@@ -57,15 +57,15 @@ def with_ends(licences: Sequence[Licence]) -> tuple[Licence, ...]:
     return tuple(by_number.values())
 
 
-def running(licences: Sequence[Licence], on: date) -> tuple[Licence, ...]:
+def list_running_licences(licences: Sequence[Licence], on: date) -> tuple[Licence, ...]:
     """List the licences whose term includes this day."""
-    return tuple(licence for licence in with_ends(licences) if licence.runs(on))
+    return tuple(licence for licence in clip_sublicences(licences) if licence.runs(on))
 
 
-def collisions(licence: Licence, others: Sequence[Licence]) -> tuple[int, ...]:
+def find_conflicting_licences(licence: Licence, others: Sequence[Licence]) -> tuple[int, ...]:
     """Find the numbers of the other licences with which this one conflicts, in order."""
     by_number = {other.number: other for other in others}
-    ancestor_numbers = ancestors(licence, by_number)
+    ancestor_numbers = find_ancestor_licences(licence, by_number)
     conflicts = []
     for other in others:
         if not (licence.exclusive or other.exclusive) or other.number in ancestor_numbers:
@@ -79,7 +79,7 @@ def collisions(licence: Licence, others: Sequence[Licence]) -> tuple[int, ...]:
     return tuple(conflicts)
 
 
-def ancestors(licence: Licence, by_number: dict[int, Licence]) -> frozenset[int]:
+def find_ancestor_licences(licence: Licence, by_number: dict[int, Licence]) -> frozenset[int]:
     """Find the numbers of the licences under which this one was granted, directly or indirectly."""
     ancestor_numbers: set[int] = set()
     number = licence.parent

@@ -84,7 +84,9 @@ PHASE: Final[Mapping[State, Phase]] = MappingProxyType(
 )
 
 
-OPPOSED: Final = frozenset({State.OPPOSED, State.PRE_GRANT_CHALLENGE, State.CHALLENGED, State.POST_GRANT_CHALLENGE})
+OPPOSED_STATES: Final = frozenset(
+    {State.OPPOSED, State.PRE_GRANT_CHALLENGE, State.CHALLENGED, State.POST_GRANT_CHALLENGE}
+)
 """The states in which an opposition is pending."""
 
 
@@ -121,7 +123,7 @@ class Event(Enum):
     DUTY_MISSED = "duty-missed"
 
 
-BY_DATE: Final = (Event.WINDOW_PASSED, Event.RENEWAL_MISSED, Event.TERM_PASSED, Event.GRACE_PASSED)
+DATE_DRIVEN_EVENTS: Final = (Event.WINDOW_PASSED, Event.RENEWAL_MISSED, Event.TERM_PASSED, Event.GRACE_PASSED)
 """The events that a date causes without any entry, in a part whose duties count as fulfilled."""
 
 
@@ -236,38 +238,38 @@ class LifeCycle:
         return frozenset(reached)
 
 
-def staying(event: Event, by: Role, category: str, source: str, *states: State) -> tuple[TransitionRow, ...]:
+def build_neutral_rows(event: Event, by: Role, category: str, source: str, *states: State) -> tuple[TransitionRow, ...]:
     """Build the rows for an event that is recorded but leaves the state unchanged."""
     return tuple(TransitionRow(state, event, state, by, category, source) for state in states)
 
 
-def dealings(*live_states: State) -> tuple[TransitionRow, ...]:
+def build_dealing_rows(*live_states: State) -> tuple[TransitionRow, ...]:
     """Build the rows for the entries that every live right accepts without a change of state."""
     return (
-        *staying(Event.EXTEND, Role.OWNER, "W", "Madrid Protocol Art. 3ter", *live_states),
-        *staying(Event.ASSIGN, Role.OWNER, "R", "EUTMR Art. 20; EPC Art. 71, 72", *live_states),
-        *staying(Event.LICENSE, Role.OWNER, "S", "EUTMR Art. 25; EPC Art. 73", *live_states),
-        *staying(Event.FREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live_states),
-        *staying(Event.UNFREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live_states),
-        *staying(Event.CHALLENGE, Role.OPPONENT, "L", "EUTMR Art. 63", *live_states),
-        *staying(Event.LIMIT, Role.OFFICE, "M", "EUTMR Art. 47(5), 57(1), 58(2)", *live_states),
-        *staying(Event.ENCUMBER, Role.OWNER, "S", "EUTMR Art. 22 to 24", *live_states),
+        *build_neutral_rows(Event.EXTEND, Role.OWNER, "W", "Madrid Protocol Art. 3ter", *live_states),
+        *build_neutral_rows(Event.ASSIGN, Role.OWNER, "R", "EUTMR Art. 20; EPC Art. 71, 72", *live_states),
+        *build_neutral_rows(Event.LICENSE, Role.OWNER, "S", "EUTMR Art. 25; EPC Art. 73", *live_states),
+        *build_neutral_rows(Event.FREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live_states),
+        *build_neutral_rows(Event.UNFREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live_states),
+        *build_neutral_rows(Event.CHALLENGE, Role.OPPONENT, "L", "EUTMR Art. 63", *live_states),
+        *build_neutral_rows(Event.LIMIT, Role.OFFICE, "M", "EUTMR Art. 47(5), 57(1), 58(2)", *live_states),
+        *build_neutral_rows(Event.ENCUMBER, Role.OWNER, "S", "EUTMR Art. 22 to 24", *live_states),
     )
 
 
-def cancelling(to: State, source: str, *protected_states: State) -> tuple[TransitionRow, ...]:
+def build_cancellation_rows(to: State, source: str, *protected_states: State) -> tuple[TransitionRow, ...]:
     """Build the rows for a revocation or a declaration of invalidity."""
     return tuple(TransitionRow(state, Event.CANCEL, to, Role.OFFICE, "H", source) for state in protected_states)
 
 
-def lapsing(to: State, *live_states: State) -> tuple[TransitionRow, ...]:
+def build_lapse_rows(to: State, *live_states: State) -> tuple[TransitionRow, ...]:
     """Build the rows for a fee or a declaration whose deadline is missed."""
     category = "B" if PHASE[live_states[0]] is Phase.PENDING else "H"
     source = "Paris Convention Art. 5bis(1); national law"
     return tuple(TransitionRow(state, Event.DUTY_MISSED, to, Role.CALENDAR, category, source) for state in live_states)
 
 
-def restoring(to: State, *ended_states: State) -> tuple[TransitionRow, ...]:
+def build_restoration_rows(to: State, *ended_states: State) -> tuple[TransitionRow, ...]:
     """Build the rows for the restoration of a part that has lapsed."""
     category = "C" if PHASE[to] is Phase.PENDING else "K"
     return tuple(
@@ -275,6 +277,6 @@ def restoring(to: State, *ended_states: State) -> tuple[TransitionRow, ...]:
     )
 
 
-def corrections(*states: State) -> tuple[TransitionRow, ...]:
+def build_correction_rows(*states: State) -> tuple[TransitionRow, ...]:
     """Build the rows for corrections, which remain possible after a right has ended."""
-    return staying(Event.CORRECT, Role.OFFICE, "Y", "EUTMR Art. 102; EPC Rule 140", *states)
+    return build_neutral_rows(Event.CORRECT, Role.OFFICE, "Y", "EUTMR Art. 102; EPC Rule 140", *states)

@@ -10,7 +10,7 @@ from ipchain.names import OfficeId
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import LegalProfile
 
-SHARES: Final = ("title", "parts", "licences", "interests", "dealings", "deposits")
+SHAREABLE_GROUPS: Final = ("title", "parts", "licences", "interests", "dealings", "deposits")
 """The groups of items in a right's record that a link between two ledgers can share."""
 
 
@@ -19,7 +19,8 @@ class Neighbours(Struct, frozen=True):
 
     `here` is empty if the ledger stands alone, or if its edition of the law publishes no records. `seats` are each
     ledger's member offices. `profiles` and `laws` are those of the offices that are not members here, and `link_to`
-    names the link that leads to each of them, if any. `shares` says for each link which of `SHARES` it publishes.
+    names the link that leads to each of them, if any. `shares` says for each link which of `SHAREABLE_GROUPS` it
+    publishes.
 
     If the ledger may still vote for the edition 2027-01, `later` is its view once all its links publish.
     """
@@ -55,4 +56,4 @@ class Neighbours(Struct, frozen=True):
         return office in self.link_to or office not in self.laws
 
 
-ALONE: Final = Neighbours()
+NO_NEIGHBOURS: Final = Neighbours()

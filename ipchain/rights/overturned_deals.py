@@ -10,13 +10,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights.actions import Assign
 from ipchain.rights.deal_history import Deal, build_shares, split_history
-from ipchain.rights.recorded_dealings import Act
+from ipchain.rights.recorded_dealings import RecordedAct
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
 
 
 def find_overturned_deals(
-    right: Right, acts: Sequence[Act], office: OfficeId, rights: Mapping[RightId, Right]
+    right: Right, acts: Sequence[RecordedAct], office: OfficeId, rights: Mapping[RightId, Right]
 ) -> Iterator[tuple[str, str]]:
     """Yield the reference of each overturned deal, with its flaw: a key of `legal_effect.OVERTURNED`."""
     claimants = _find_successful_claimants(right)
@@ -53,7 +53,7 @@ def _find_successful_claimants(right: Right) -> set[PartyId]:
 
 
 def _find_adverse_deals(
-    claimant: PartyId, original_owners: Owners, deals: Sequence[Deal], acts: Sequence[Act]
+    claimant: PartyId, original_owners: Owners, deals: Sequence[Deal], acts: Sequence[RecordedAct]
 ) -> Iterator[Deal]:
     """Yield the deals that bypassed a rightful party, and all that derive from them.
 

@@ -15,27 +15,27 @@ from typing import Any, Final, cast, get_type_hints, overload
 from msgspec import Struct, defstruct, msgpack, structs
 from msgspec.structs import astuple
 
-from ipchain.encoding import decode, encode, without_empty
+from ipchain.encoding import decode, encode, trim_empty_fields
 from ipchain.errors import EncodingError, InvariantViolation
 from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import Answer, Assign, Extend, License, Pledge, Record
-from ipchain.rights.law import TABLES, table_for_imports
+from ipchain.rights.law import LIFE_CYCLE_TABLES, get_import_table
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import LifeCycle
 from ipchain.rights.parts import RegisterPart
-from ipchain.rights.recorded_dealings import Act
+from ipchain.rights.recorded_dealings import RecordedAct
 from ipchain.rights.right import Right
 from ipchain.rights.title import WHOLE
-from ipchain.rights.unknown_law import recording_table
+from ipchain.rights.unknown_law import build_unknown_law_cycle
 from ipchain.rights.view import Owners
 
 LATER_FIELDS: Final = frozenset({"awaits", "homes", "international_filing", "entered_stays"})
 """Fields added after links first published records. Empty ones are left out, so that old records keep their bytes."""
 
-NEWEST: Final = 64
+MIN_UNPACKED_RIGHTS: Final = 64
 """Between this many recently written rights and twice as many stay unpacked."""
 
-SEARCHED: Final = 2000
+MAX_SEARCHED_RIGHTS: Final = 2000
 """The most rights that one search examines, so that it does not keep an office from serving its peers."""
 
 
@@ -52,12 +52,12 @@ class PackedRights(MutableMapping[RightId, Right]):
 
     def __getitem__(self, name: RightId) -> Right:
         stored = self._rights[name]
-        return unpacked(stored) if isinstance(stored, bytes) else stored
+        return unpack_right(stored) if isinstance(stored, bytes) else stored
 
     def get(self, name: RightId, default: Any = None) -> Any:
         """Look up a right, faster than the inherited `get`. The registers call this several times per entry."""
         stored = self._rights.get(name, default)
-        return unpacked(stored) if isinstance(stored, bytes) else stored
+        return unpack_right(stored) if isinstance(stored, bytes) else stored
 
     def __contains__(self, name: object) -> bool:
         return name in self._rights
@@ -74,7 +74,7 @@ class PackedRights(MutableMapping[RightId, Right]):
         self._rights[name] = right
         self._unpacked.pop(name, None)
         self._unpacked[name] = None
-        if len(self._unpacked) > 2 * NEWEST:
+        if len(self._unpacked) > 2 * MIN_UNPACKED_RIGHTS:
             self._pack()
 
     def __delitem__(self, name: RightId) -> None:
@@ -90,11 +90,11 @@ class PackedRights(MutableMapping[RightId, Right]):
     def page(self, first: int, count: int, text: str) -> tuple[list[RightId], int | None]:
         """Return up to `count` names from the index `first` on, and the index to continue from, or None at the end.
 
-        With a `text`, return only rights that contain it in their name, words, owners or numbers. At most `SEARCHED`
-        rights are examined.
+        With a `text`, return only rights that contain it in their name, words, owners or numbers. At most
+        `MAX_SEARCHED_RIGHTS` rights are examined.
         """
         text = text.casefold()
-        end = min(len(self._names), first + SEARCHED)
+        end = min(len(self._names), first + MAX_SEARCHED_RIGHTS)
         matches = (index for index in range(first, end) if not text or self._matches(self._names[index], text))
         indexes = list(islice(matches, count))
         names = [self._names[index] for index in indexes]
@@ -112,12 +112,12 @@ class PackedRights(MutableMapping[RightId, Right]):
         return any(text in value.casefold() for value in (name, right.words, *owners, *numbers))
 
     def _pack(self) -> None:
-        for name in tuple(islice(self._unpacked, NEWEST)):
-            self._rights[name] = packed(cast("Right", self._rights[name]))
+        for name in tuple(islice(self._unpacked, MIN_UNPACKED_RIGHTS)):
+            self._rights[name] = pack_right(cast("Right", self._rights[name]))
             del self._unpacked[name]
 
 
-class Dealings(Sequence[Act]):
+class PackedDealings(Sequence[RecordedAct]):
     """The dealings on record, in ledger order, all stored as bytes."""
 
     __slots__ = ("_acts",)
@@ -125,7 +125,7 @@ class Dealings(Sequence[Act]):
     def __init__(self) -> None:
         self._acts: list[bytes] = []
 
-    def append(self, act: Act) -> None:
+    def append(self, act: RecordedAct) -> None:
         """Append a dealing."""
         self._acts.append(_encode_compactly(tuple(getattr(act, field.name) for field in fields(act))))
 
@@ -133,18 +133,18 @@ class Dealings(Sequence[Act]):
         return len(self._acts)
 
     @overload
-    def __getitem__(self, index: int) -> Act: ...
+    def __getitem__(self, index: int) -> RecordedAct: ...
 
     @overload
-    def __getitem__(self, index: slice) -> Sequence[Act]: ...
+    def __getitem__(self, index: slice) -> Sequence[RecordedAct]: ...
 
-    def __getitem__(self, index: int | slice) -> Act | Sequence[Act]:
+    def __getitem__(self, index: int | slice) -> RecordedAct | Sequence[RecordedAct]:
         if isinstance(index, slice):
             return [self[position] for position in range(*index.indices(len(self)))]
-        return Act(*_ACT_DECODER.decode(self._acts[index]))
+        return RecordedAct(*_ACT_DECODER.decode(self._acts[index]))
 
 
-def packed(right: Right) -> bytes:
+def pack_right(right: Right) -> bytes:
     """Encode a right. The format is private to this process."""
     values = list(astuple(right))
     values[_PARTS_INDEX] = [_list_part_values(part) for part in right.parts]
@@ -159,25 +159,25 @@ def _encode_compactly(value: object) -> bytes:
 
 
 def _list_part_values(part: RegisterPart) -> list[object]:
-    values = list(without_empty(part, LATER_FIELDS))
+    values = list(trim_empty_fields(part, LATER_FIELDS))
     values[_CYCLE_INDEX] = part.cycle.name
     return values
 
 
-def unpacked(raw: bytes) -> Right:
-    """Decode a right that `packed` encoded."""
+def unpack_right(raw: bytes) -> Right:
+    """Decode a right that `pack_right` encoded."""
     decoded = _DECODER.decode(raw)
     return Right(*_replace_fields(decoded, parts=_restore_parts(decoded.parts), tacit=_restore_parts(decoded.tacit)))
 
 
-def packed_part(part: RegisterPart) -> bytes:
+def pack_part(part: RegisterPart) -> bytes:
     """Encode a part. Its life cycle is stored by name."""
     return _ENCODER.encode(_list_part_values(part))
 
 
-def unpacked_part(raw: bytes) -> RegisterPart:
-    """Decode a part that `packed_part` encoded. Raise EncodingError if the bytes are invalid."""
-    part: Any = decode(raw, _PackedPart, lambda decoded: encode(without_empty(decoded, LATER_FIELDS)))
+def unpack_part(raw: bytes) -> RegisterPart:
+    """Decode a part that `pack_part` encoded. Raise EncodingError if the bytes are invalid."""
+    part: Any = decode(raw, _PackedPart, lambda decoded: encode(trim_empty_fields(decoded, LATER_FIELDS)))
     if _find_cycle(part.cycle) is None:
         raise EncodingError(f"no such life cycle: {part.cycle}")
     return _restore_parts((part,))[0]
@@ -213,14 +213,16 @@ def _decode_fraction(_kind: type, value: Any) -> Fraction:
 
 def _find_cycle(name: str) -> LifeCycle | None:
     """Find a life-cycle table by name, or return None. The tables for unknown law are built on first use."""
-    return _CYCLES.get(name) or next((cycle for cycle in map(recording_table, Kind) if cycle.name == name), None)
+    return _CYCLES.get(name) or next(
+        (cycle for cycle in map(build_unknown_law_cycle, Kind) if cycle.name == name), None
+    )
 
 
 _CYCLES: Final = {
     cycle.name: cycle
-    for tables in TABLES.values()
+    for tables in LIFE_CYCLE_TABLES.values()
     for base_cycle in tables.values()
-    for cycle in (base_cycle, table_for_imports(base_cycle))
+    for cycle in (base_cycle, get_import_table(base_cycle))
 }
 _PackedPart: Final = _define_packed_struct(RegisterPart, cycle=str)
 _PackedParts: Final = GenericAlias(tuple, (_PackedPart, ...))

@@ -1,8 +1,8 @@
 """A part: one right's entry in one office's register, with its state and dates.
 
-A part changes state only as its life-cycle table allows, through actions (`moved`) or dates (`as_of`). The end of a
-period or term is stored as the first day on which it is over. The opposition period runs from publication or from the
-grant. The term runs from filing, from registration or from a later event, as the office's law says.
+A part changes state only as its life-cycle table allows, through actions (`apply_event`) or dates (`advance_part`). The
+end of a period or term is stored as the first day on which it is over. The opposition period runs from publication or
+from the grant. The term runs from filing, from registration or from a later event, as the office's law says.
 
 The functions take the current law, and select its transitional terms by the part's dates.
 """
@@ -16,8 +16,8 @@ from msgspec.structs import replace
 
 from ipchain.errors import invariant
 from ipchain.names import OfficeId
-from ipchain.rights.calendar import LAST_DAY, add_term, day_after, day_before, first_day
-from ipchain.rights.law import KindLaw, table_for_imports
+from ipchain.rights.calendar import LAST_DAY, add_term, day_after, day_before, find_earliest_start
+from ipchain.rights.law import KindLaw, get_import_table
 from ipchain.rights.legal_profile import OppositionMode, Term, TermStart
 from ipchain.rights.lifecycle import PHASE, Event, LifeCycle, Phase, State
 
@@ -138,12 +138,12 @@ class RegisterPart(Struct, frozen=True):
         return self.cycle.row(self.state, event) is not None
 
 
-def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> RegisterPart:
+def open_part(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> RegisterPart:
     """Open the part of a right that the office enters in its register today."""
     cycle = law.cycle
     state = cycle.opened
     is_published = law.mode is OppositionMode.PRE or PHASE[state] is Phase.PROTECTED
-    opposable_until = _window_end(law, today) if is_published else None
+    opposable_until = _compute_opposition_end(law, today) if is_published else None
     # An unopposed application is registered when its opposition period ends. A grant by decision resets the dates.
     registered_on = (opposable_until or today) if PHASE[state] is Phase.PENDING else today
 
@@ -168,7 +168,7 @@ def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: dat
     )
 
 
-def awaiting(part: RegisterPart, law: KindLaw, verbs: Collection[str]) -> RegisterPart:
+def defer_office_steps(part: RegisterPart, law: KindLaw, verbs: Collection[str]) -> RegisterPart:
     """Make a new part wait for the office's own entries for these verbs: `advertise`, `grant`, or both."""
     is_grant_automatic = part.state in {State.PUBLISHED, State.REGISTERED}
     deferrable_verbs = (ADVERTISE, GRANT) if is_grant_automatic else (ADVERTISE,)
@@ -180,7 +180,7 @@ def awaiting(part: RegisterPart, law: KindLaw, verbs: Collection[str]) -> Regist
     is_registered_too_early = part.state is State.REGISTERED and GRANT in awaits
     if is_published_too_early or is_registered_too_early:
         stays = (Stay(State.FILED, part.stays[0].since),)
-        part = replace(part, cycle=table_for_imports(part.cycle), state=State.FILED, stays=stays)
+        part = replace(part, cycle=get_import_table(part.cycle), state=State.FILED, stays=stays)
     if part.state is State.FILED or ADVERTISE in awaits:
         part = replace(part, opposable_until=None)
 
@@ -190,20 +190,20 @@ def awaiting(part: RegisterPart, law: KindLaw, verbs: Collection[str]) -> Regist
     return replace(part, awaits=awaits)
 
 
-def advertised(part: RegisterPart, law: KindLaw, today: date) -> RegisterPart:
+def apply_publication(part: RegisterPart, law: KindLaw, today: date) -> RegisterPart:
     """Apply the publication that the part awaited. It opens the opposition period, unless that awaits the grant."""
     if part.allows(Event.PUBLISH) and law.mode is OppositionMode.PRE:
-        part = moved(part, law, Event.PUBLISH, today)
+        part = apply_event(part, law, Event.PUBLISH, today)
     part = replace(part, awaits=tuple(verb for verb in part.awaits if verb != ADVERTISE))
 
     if law.mode is OppositionMode.PRE:
-        return replace(part, opposable_until=_window_end(law, today))
+        return replace(part, opposable_until=_compute_opposition_end(law, today))
     if part.phase is Phase.PROTECTED and law.mode is OppositionMode.POST:
-        return replace(part, opposable_until=_window_end(law, today))
+        return replace(part, opposable_until=_compute_opposition_end(law, today))
     return part
 
 
-def with_term_from(part: RegisterPart, law: KindLaw, starts_on: date) -> RegisterPart:
+def start_first_term(part: RegisterPart, law: KindLaw, starts_on: date) -> RegisterPart:
     """Return the part with a first term that begins on this day."""
     applicable_law = law.for_right(part.filing_date, part.registered_on)
     expires_on, grace_until, ends_on = _compute_first_term(applicable_law, starts_on, part.registered_on)
@@ -211,7 +211,7 @@ def with_term_from(part: RegisterPart, law: KindLaw, starts_on: date) -> Registe
     return replace(part, expires_on=expires_on, grace_until=grace_until, ends_on=ends_on, term_from=term_from)
 
 
-def existing_part(
+def complete_imported_part(
     part: RegisterPart,
     law: KindLaw,
     today: date,
@@ -226,19 +226,19 @@ def existing_part(
     published after its opposition period waits for a decision.
     """
     if part.phase is Phase.ENDED:
-        protected_stays = (Stay(protected_state(part.cycle), registered_on),) if registered_on else ()
+        protected_stays = (Stay(get_protected_state(part.cycle), registered_on),) if registered_on else ()
         final_stay = Stay(part.state, min(expires_on or today, today))
         return replace(part, expires_on=law.over_after(expires_on), stays=(*protected_stays, final_stay))
 
     if part.phase is Phase.PENDING:
         since = published_on or part.filed_on
         is_opposable = law.mode is OppositionMode.PRE and part.state is State.PUBLISHED
-        opposition_end = _window_end(law, since) if is_opposable else None
+        opposition_end = _compute_opposition_end(law, since) if is_opposable else None
         opposable_until = opposition_end if opposition_end and opposition_end > today else None
         granted_on = opposable_until or today
     else:
         since = granted_on = registered_on or part.filed_on
-        opposable_until = _window_end(law, granted_on) if law.mode is OppositionMode.POST else None
+        opposable_until = _compute_opposition_end(law, granted_on) if law.mode is OppositionMode.POST else None
     stays = (Stay(part.state, since),)
 
     # In these two cases no term can be computed, so only the expiry date that the office states counts.
@@ -259,11 +259,11 @@ def existing_part(
         latest_end = ends_on or LAST_DAY
         while law.renewable and paid_until <= today and paid_until < latest_end:
             renewal_law = _select_renewal_law(law, applicable_law, paid_until)
-            paid_until = min(next_expiry(renewal_law, paid_until, starts_on), latest_end)
+            paid_until = min(compute_next_expiry(renewal_law, paid_until, starts_on), latest_end)
         expires_on = paid_until
 
     ends_on = ends_on and max(ends_on, expires_on)
-    grace_until = grace_end(law, expires_on, ends_on)
+    grace_until = compute_grace_end(law, expires_on, ends_on)
     return replace(
         part,
         opposable_until=opposable_until,
@@ -275,12 +275,12 @@ def existing_part(
     )
 
 
-def protected_state(cycle: LifeCycle) -> State:
+def get_protected_state(cycle: LifeCycle) -> State:
     """Return the state that this table uses for a protected right that nobody has opposed."""
     return State.IN_FORCE if cycle.row(State.IN_FORCE, Event.RENEW) else State.REGISTERED
 
 
-def declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> RegisterPart:
+def build_declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> RegisterPart:
     """Build the part of a right that the office refused to accept."""
     row = cycle.row(State.NONE, Event.DECLINE)
     invariant(row is not None, "parts.every-table-can-decline", table=cycle.name)
@@ -288,14 +288,14 @@ def declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> RegisterPa
     return RegisterPart(office, cycle, row.to, "", today, stays=(Stay(row.to, today),))
 
 
-def moved(part: RegisterPart, law: KindLaw, event: Event, today: date) -> RegisterPart:
+def apply_event(part: RegisterPart, law: KindLaw, event: Event, today: date) -> RegisterPart:
     """Apply an event that the part's table allows. A grant opens the period for post-grant opposition, if any."""
     row = part.cycle.row(part.state, event)
     invariant(row is not None, "parts.moves-by-rows", state=part.state, event=event)
     assert row is not None
     if row.to is part.state:
         return part
-    updated_part = entering(part, row.to, today)
+    updated_part = enter_state(part, row.to, today)
 
     is_grant = part.phase is Phase.PENDING and updated_part.phase is Phase.PROTECTED
     if is_grant:
@@ -304,31 +304,31 @@ def moved(part: RegisterPart, law: KindLaw, event: Event, today: date) -> Regist
         expected_law = law.for_right(part.filing_date, part.registered_on)
         applicable_law = law.for_right(part.filing_date, today)
         if applicable_law.term_from is TermStart.REGISTRATION:
-            updated_part = with_term_from(updated_part, law, today)
+            updated_part = start_first_term(updated_part, law, today)
         elif applicable_law.at_least or applicable_law != expected_law:
-            updated_part = with_term_from(updated_part, law, part.term_from or part.filed_on)
+            updated_part = start_first_term(updated_part, law, part.term_from or part.filed_on)
         if updated_part.allows(Event.OPPOSE) and ADVERTISE not in updated_part.awaits:
-            updated_part = replace(updated_part, opposable_until=_window_end(law, today))
+            updated_part = replace(updated_part, opposable_until=_compute_opposition_end(law, today))
 
-    looks_date_driven = law.keeps_entered and rewound(updated_part) is not updated_part
+    looks_date_driven = law.keeps_entered and rewind_part(updated_part) is not updated_part
     if looks_date_driven:
         return replace(updated_part, entered_stays=len(updated_part.stays))
     return updated_part
 
 
-def entering(part: RegisterPart, state: State, day: date) -> RegisterPart:
+def enter_state(part: RegisterPart, state: State, day: date) -> RegisterPart:
     """Put the part into a new state. An act that was received before the last change is dated to that change."""
     if part.counts_last_day:
         day = max(day, part.stays[-1].since)
     return replace(part, state=state, stays=(*part.stays, Stay(state, day)))
 
 
-def without_classes(part: RegisterPart, classes: Iterable[int], began_on: date) -> RegisterPart:
+def strike_classes(part: RegisterPart, classes: Iterable[int], began_on: date) -> RegisterPart:
     """Strike these Nice classes from the part. `began_on` is the day on which the proceedings began."""
     return replace(part, struck=(*part.struck, *((number, began_on) for number in sorted(set(classes)))))
 
 
-def as_of(part: RegisterPart, on: date) -> RegisterPart:
+def advance_part(part: RegisterPart, on: date) -> RegisterPart:
     """Return the part as of a legal date, with all date-driven changes until then applied."""
     while True:
         due = _find_due_event(part, on)
@@ -340,8 +340,8 @@ def as_of(part: RegisterPart, on: date) -> RegisterPart:
         part = replace(part, state=row.to, stays=(*part.stays, Stay(row.to, day)))
 
 
-def rewound(part: RegisterPart, day: date = date.min) -> RegisterPart:
-    """Undo the part's latest date-driven changes after this day. `as_of` applies them again."""
+def rewind_part(part: RegisterPart, day: date = date.min) -> RegisterPart:
+    """Undo the part's latest date-driven changes after this day. `advance_part` applies them again."""
     while len(part.stays) > (part.entered_stays or 1) and part.stays[-1].since > day:
         previous_part = replace(part, state=part.stays[-2].state, stays=part.stays[:-1])
         due = _find_due_event(previous_part, LAST_DAY)
@@ -355,14 +355,14 @@ def rewound(part: RegisterPart, day: date = date.min) -> RegisterPart:
     return part
 
 
-def renewed(part: RegisterPart, law: KindLaw) -> RegisterPart:
+def renew_term(part: RegisterPart, law: KindLaw) -> RegisterPart:
     """Extend the paid term by one term, at most to the longest protection. The part must be in force or in grace."""
     assert part.expires_on is not None, part
     law = _select_renewal_law(law, law.for_right(part.filing_date, part.registered_on), part.expires_on)
-    expires_on = next_expiry(law, part.expires_on, part.term_from)
+    expires_on = compute_next_expiry(law, part.expires_on, part.term_from)
     if part.ends_on is not None:
         expires_on = min(expires_on, part.ends_on)
-    return replace(part, expires_on=expires_on, grace_until=grace_end(law, expires_on, part.ends_on))
+    return replace(part, expires_on=expires_on, grace_until=compute_grace_end(law, expires_on, part.ends_on))
 
 
 def _select_renewal_law(law: KindLaw, applicable_law: KindLaw, begins_on: date) -> KindLaw:
@@ -370,7 +370,7 @@ def _select_renewal_law(law: KindLaw, applicable_law: KindLaw, begins_on: date) 
     return replace(applicable_law, term=law.for_right(begins_on, begins_on).term)
 
 
-def next_expiry(law: KindLaw, expires_on: date, term_from: date | None) -> date:
+def compute_next_expiry(law: KindLaw, expires_on: date, term_from: date | None) -> date:
     """Compute the end of the term that follows the one that is over on `expires_on`."""
     term = law.term
     if not law.counts_last_day:
@@ -384,19 +384,19 @@ def next_expiry(law: KindLaw, expires_on: date, term_from: date | None) -> date:
     return day_after(add_term(day_before(expires_on), term))
 
 
-def first_day_to_renew(law: KindLaw, expires_on: date) -> date:
+def compute_first_renewal_day(law: KindLaw, expires_on: date) -> date:
     """Compute the first day on which renewal can be requested. If the law is silent, the whole current term is open."""
-    return first_day(law.last_day_of(expires_on), law.renewal_opens or law.term)
+    return find_earliest_start(law.last_day_of(expires_on), law.renewal_opens or law.term)
 
 
-def _window_end(law: KindLaw, opens_on: date) -> date | None:
+def _compute_opposition_end(law: KindLaw, opens_on: date) -> date | None:
     """Compute the first day after the opposition period. None if there is no opposition, or no stated end to it."""
     if law.window is None or law.mode is OppositionMode.NONE:
         return None
     return law.period_over(opens_on, law.window)
 
 
-def grace_end(law: KindLaw, expires_on: date, ends_on: date | None) -> date | None:
+def compute_grace_end(law: KindLaw, expires_on: date, ends_on: date | None) -> date | None:
     """Compute the end of the grace period after a paid term. None if there is none, as after the last possible term."""
     if law.grace is None or not law.renewable or (ends_on is not None and expires_on >= ends_on):
         return None
@@ -412,7 +412,7 @@ def _compute_first_term(law: KindLaw, starts_on: date, registered_on: date) -> t
     ends_on = None if law.renewable else expires_on
     if law.most is not None:
         ends_on = law.term_over(starts_on, law.most)
-    return expires_on, grace_end(law, expires_on, ends_on), ends_on
+    return expires_on, compute_grace_end(law, expires_on, ends_on), ends_on
 
 
 def _find_due_event(part: RegisterPart, on: date) -> tuple[Event, date] | None:

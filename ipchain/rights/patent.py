@@ -21,11 +21,11 @@ from ipchain.rights.lifecycle import (
     Role,
     State,
     TransitionRow,
-    cancelling,
-    corrections,
-    dealings,
-    lapsing,
-    restoring,
+    build_cancellation_rows,
+    build_correction_rows,
+    build_dealing_rows,
+    build_lapse_rows,
+    build_restoration_rows,
 )
 
 _APPLICATION = (
@@ -35,10 +35,10 @@ _APPLICATION = (
     TransitionRow(State.EXAMINATION, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "F", "EPC Art. 97(1)"),
     TransitionRow(State.EXAMINATION, Event.DECIDE_AGAINST, State.DISCONTINUED, Role.OFFICE, "B", "EPC Art. 97(2)"),
     TransitionRow(State.EXAMINATION, Event.SURRENDER, State.DISCONTINUED, Role.OWNER, "B", "EPC Rule 15"),
-    *lapsing(State.DISCONTINUED, State.EXAMINATION),
-    *restoring(State.EXAMINATION, State.DISCONTINUED),
-    *dealings(State.EXAMINATION),
-    *corrections(State.EXAMINATION, State.DISCONTINUED),
+    *build_lapse_rows(State.DISCONTINUED, State.EXAMINATION),
+    *build_restoration_rows(State.EXAMINATION, State.DISCONTINUED),
+    *build_dealing_rows(State.EXAMINATION),
+    *build_correction_rows(State.EXAMINATION, State.DISCONTINUED),
 )
 
 _PRE_GRANT_OPPOSITION = (
@@ -54,9 +54,9 @@ _PRE_GRANT_OPPOSITION = (
     TransitionRow(
         State.PRE_GRANT_CHALLENGE, Event.SURRENDER, State.DISCONTINUED, Role.OWNER, "B", "Patents Act (IN) s. 11B(4)"
     ),
-    *lapsing(State.DISCONTINUED, State.PRE_GRANT_CHALLENGE),
-    *dealings(State.PRE_GRANT_CHALLENGE),
-    *corrections(State.PRE_GRANT_CHALLENGE),
+    *build_lapse_rows(State.DISCONTINUED, State.PRE_GRANT_CHALLENGE),
+    *build_dealing_rows(State.PRE_GRANT_CHALLENGE),
+    *build_correction_rows(State.PRE_GRANT_CHALLENGE),
 )
 
 _POST_GRANT_OPPOSITION = (
@@ -71,10 +71,10 @@ _POST_GRANT_OPPOSITION = (
     TransitionRow(
         State.POST_GRANT_CHALLENGE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "EPC Art. 105a (revocation)"
     ),
-    *cancelling(State.CEASED, "EPC Art. 138", State.POST_GRANT_CHALLENGE),
-    *lapsing(State.CEASED, State.POST_GRANT_CHALLENGE),
-    *dealings(State.POST_GRANT_CHALLENGE),
-    *corrections(State.POST_GRANT_CHALLENGE),
+    *build_cancellation_rows(State.CEASED, "EPC Art. 138", State.POST_GRANT_CHALLENGE),
+    *build_lapse_rows(State.CEASED, State.POST_GRANT_CHALLENGE),
+    *build_dealing_rows(State.POST_GRANT_CHALLENGE),
+    *build_correction_rows(State.POST_GRANT_CHALLENGE),
 )
 
 _PROTECTED = (
@@ -89,11 +89,11 @@ _PROTECTED = (
     TransitionRow(
         State.IN_GRACE, Event.GRACE_PASSED, State.CEASED, Role.CALENDAR, "H", "national law; renewal not paid"
     ),
-    *cancelling(State.CEASED, "EPC Art. 138", State.IN_FORCE, State.IN_GRACE),
-    *lapsing(State.CEASED, State.IN_FORCE, State.IN_GRACE),
-    *restoring(State.IN_FORCE, State.CEASED),
-    *dealings(State.IN_FORCE, State.IN_GRACE),
-    *corrections(State.IN_FORCE, State.IN_GRACE, State.CEASED),
+    *build_cancellation_rows(State.CEASED, "EPC Art. 138", State.IN_FORCE, State.IN_GRACE),
+    *build_lapse_rows(State.CEASED, State.IN_FORCE, State.IN_GRACE),
+    *build_restoration_rows(State.IN_FORCE, State.CEASED),
+    *build_dealing_rows(State.IN_FORCE, State.IN_GRACE),
+    *build_correction_rows(State.IN_FORCE, State.IN_GRACE, State.CEASED),
 )
 
 _OPENING = (Event.FILE, Event.EXAMINE)

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from ipchain.rights import clauses, maintenance
 from ipchain.rights.actions import Pay
 from ipchain.rights.calendar import day_before
-from ipchain.rights.duties import CURRENCY, Instalment, Schedule, followed, next_due
+from ipchain.rights.duties import CURRENCY, Instalment, Schedule, find_next_instalment, find_tracked_duty
 from ipchain.rights.items import (
     DECLARATION,
     EXTENSION_FEE,
@@ -24,7 +24,7 @@ from ipchain.rights.items import (
     Payment,
 )
 from ipchain.rights.right import Right
-from ipchain.rights.royalties import balance
+from ipchain.rights.royalties import compute_royalty_balance
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 
@@ -45,7 +45,7 @@ def pay(act: Pay, case: RuleContext, right: Right) -> Ruling:
 
 def renew(case: RuleContext, right: Right) -> Ruling:
     """Renew the right. The renewal fee counts as paid, and the payment is recorded if the register tracks that fee."""
-    if followed(right, case.office, RENEWAL_FEE) is None:
+    if find_tracked_duty(right, case.office, RENEWAL_FEE) is None:
         return maintenance.renew(case, right)
     return _pay_renewal_fee(Pay(right.id, RENEWAL_FEE), case, right)
 
@@ -59,7 +59,7 @@ def _pay_renewal_fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
     schedule = Schedule(RENEWAL_FEE, right, part, case.law)
     # If the part is unchanged, only the international registration was renewed.
     is_part_renewed = renewal.right.part(case.office, case.today) != part
-    instalment = next(schedule.unpaid(date.min), None) if is_part_renewed else None
+    instalment = next(schedule.list_unpaid(date.min), None) if is_part_renewed else None
     ruling = _record_fee(act, case, renewal.right, schedule, instalment)
     return replace(ruling, grounds=renewal.grounds) if isinstance(ruling, Entered) else ruling
 
@@ -75,7 +75,7 @@ def _pay_fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
     if not part.is_live:
         return Refused("life-cycle")
 
-    duty = followed(right, case.office, act.duty)
+    duty = find_tracked_duty(right, case.office, act.duty)
     if not schedule.exists or (act.duty == EXTENSION_FEE and schedule.is_known and duty is None):
         return Refused("no-such-duty", schedule.grounds("due"))
     if act.duty == DECLARATION and act.by and not right.title.share_of(act.by):
@@ -83,7 +83,7 @@ def _pay_fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
     if not schedule.is_known:
         return _record_fee(act, case, right, schedule, None)
 
-    instalment = next_due(duty, schedule) if duty else _find_first_instalment(schedule, case.today)
+    instalment = find_next_instalment(duty, schedule) if duty else _find_first_instalment(schedule, case.today)
     if instalment is None:
         return Refused("nothing-owed", schedule.grounds("due"))
     if instalment.opens is not None and case.today < instalment.opens:
@@ -96,7 +96,7 @@ def _find_first_instalment(schedule: Schedule, today: date) -> Instalment | None
 
     An overdue instalment is presumed paid, unless the next one is not payable yet.
     """
-    payable = (instalment for instalment in schedule.unpaid(date.min) if instalment.last_day >= today)
+    payable = (instalment for instalment in schedule.list_unpaid(date.min) if instalment.last_day >= today)
     first = next(payable, None)
     if first is None or today <= first.plain_until:
         return first
@@ -114,7 +114,7 @@ def _record_fee(act: Pay, case: RuleContext, right: Right, schedule: Schedule, i
     is_fact_missing = {"due": not schedule.is_known, "amount": schedule.is_known and bool(act.amount)}
 
     if instalment is not None:
-        price = instalment.price(today)
+        price = instalment.compute_price(today)
         is_late = today > instalment.plain_until
         least_surcharge = 1 if is_late else 0  # a surcharge of unknown size is still more than nothing
         minimum = price or (instalment.amount or 0) + least_surcharge
@@ -128,7 +128,7 @@ def _record_fee(act: Pay, case: RuleContext, right: Right, schedule: Schedule, i
 
     items = right.items
     duties = items.duties
-    if followed(right, case.office, act.duty) is None:
+    if find_tracked_duty(right, case.office, act.duty) is None:
         duties = (*duties, Duty(case.office, case.reference, act.duty, payment.due_on or today))
     new_missing_facts = (
         MissingFact(case.office, case.reference, schedule.path(key))
@@ -146,7 +146,7 @@ def _pay_royalty(act: Pay, case: RuleContext, right: Right) -> Ruling:
     for duty in right.items.duties:
         if duty.office != case.office or duty.royalty is None:
             continue
-        account = balance(duty, right, case.today, case.law.profile)
+        account = compute_royalty_balance(duty, right, case.today, case.law.profile)
         if not account or act.by not in {"", account.licence.licensee} or act.to not in {"", account.licence.licensor}:
             continue
         has_matching_royalty = True

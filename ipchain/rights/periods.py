@@ -19,9 +19,9 @@ from ipchain.rights.legal_profile import Kind, OppositionMode, Term
 from ipchain.rights.lifecycle import State
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
-from ipchain.rights.settling import protected_on
+from ipchain.rights.settling import find_first_protected_day
 
-PRIORITY: Final[Mapping[tuple[Kind, Kind], Term]] = {
+PRIORITY_PERIODS: Final[Mapping[tuple[Kind, Kind], Term]] = {
     (Kind.PATENT, Kind.PATENT): Term(months=12),
     (Kind.UTILITY_MODEL, Kind.UTILITY_MODEL): Term(months=12),
     (Kind.TRADE_MARK, Kind.TRADE_MARK): Term(months=6),
@@ -33,57 +33,57 @@ PRIORITY: Final[Mapping[tuple[Kind, Kind], Term]] = {
 }
 """By the kinds of the first filing and the later one. Paris Convention Art. 4C(1) and 4E; UPOV 1991 Art. 11(1)."""
 
-TERM: Final = "registers.KIND.protection.term"
-GRACE: Final = "registers.KIND.protection.grace"
-OPENS: Final = "registers.KIND.protection.renewal_opens"
-RESTORATION: Final = "registers.KIND.restoration"
+TERM_PATH: Final = "registers.KIND.protection.term"
+GRACE_PATH: Final = "registers.KIND.protection.grace"
+RENEWAL_OPENS_PATH: Final = "registers.KIND.protection.renewal_opens"
+RESTORATION_PATH: Final = "registers.KIND.restoration"
 _TERM_DETAIL_PATHS: Final = tuple(f"registers.KIND.protection.{key}" for key in ("term_from", "ends", "at_least"))
 
 
-def to_claim_priority(first_kind: Kind, filed_on: date, kind: Kind, law: OfficeLaw) -> Grounds | None:
+def find_priority_period(first_kind: Kind, filed_on: date, kind: Kind, law: OfficeLaw) -> Grounds | None:
     """Find the period in which a filing of `kind` can claim a first filing's priority. None if it cannot at all."""
-    length = PRIORITY.get((first_kind, kind))
+    length = PRIORITY_PERIODS.get((first_kind, kind))
     return None if length is None else law.period(clauses.PRIORITY, kind, filed_on, length)
 
 
-def to_restore_priority(missed_period: Grounds, key: str, law: OfficeLaw) -> Grounds:
+def find_priority_restoration_period(missed_period: Grounds, key: str, law: OfficeLaw) -> Grounds:
     """Find the period to restore a missed priority. `key` is "priority" for the filing, or "priority_request"."""
-    path = f"{RESTORATION}.{key}"
+    path = f"{RESTORATION_PATH}.{key}"
     length = law.value(path, missed_period.kind)
     if not isinstance(length, Term) or missed_period.unmoved is None:
         return law.grounds(clauses.RESTORATION_OF_PRIORITY, missed_period.kind, path)
     return law.period(clauses.RESTORATION_OF_PRIORITY, missed_period.kind, missed_period.unmoved, length, path)
 
 
-def to_restore(kind: Kind, days: Mapping[str, date], law: OfficeLaw) -> Grounds:
+def find_restoration_period(kind: Kind, days: Mapping[str, date], law: OfficeLaw) -> Grounds:
     """Find the period to restore a lapsed part. `days` are the missed payment's dates, by the values of `runs_from`."""
-    length_path = f"{RESTORATION}.within"
-    start_path = f"{RESTORATION}.runs_from"
+    length_path = f"{RESTORATION_PATH}.within"
+    start_path = f"{RESTORATION_PATH}.runs_from"
     length = law.value(length_path, kind)
     start = days.get(law.value(start_path, kind))
     if not isinstance(length, Term):
         return law.grounds(clauses.RESTORATION, kind, length_path)
     if start is None:
         return law.grounds(clauses.RESTORATION, kind, length_path, start_path)
-    if law.value(f"{RESTORATION}.falls_on", kind):
+    if law.value(f"{RESTORATION_PATH}.falls_on", kind):
         month_end = end_of_month(add_term(start, length))
         return law.period(clauses.RESTORATION, kind, month_end, Term(), length_path, start_path)
     return law.period(clauses.RESTORATION, kind, start, length, length_path, start_path)
 
 
-def to_oppose(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
+def find_opposition_period(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Find the opposition period. Without a stated length it ends with the grant; a designation's may end sooner."""
     kind_law = law.kinds[kind]
     path = "registers.KIND.opposition"
     is_pre_grant = kind_law.mode is OppositionMode.PRE
     if kind_law.window is None or part.opposable_until is None:
-        granted_on = protected_on(part) if is_pre_grant else None
+        granted_on = find_first_protected_day(part) if is_pre_grant else None
         return law.grounds(clauses.OPPOSITION, kind, f"{path}.mode", last_day=granted_on)
 
     if is_pre_grant:
         opened_on = next((stay.since for stay in part.stays if stay.state is State.PUBLISHED), None)
     else:
-        opened_on = protected_on(part)
+        opened_on = find_first_protected_day(part)
     if opened_on and law.has(clauses.LAST_DAY_COUNTS):
         has_full_length = kind_law.period_over(opened_on, kind_law.window) == part.opposable_until
         if has_full_length:
@@ -91,7 +91,7 @@ def to_oppose(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     return law.grounds(clauses.OPPOSITION, kind, f"{path}.window", last_day=day_before(part.opposable_until))
 
 
-def to_renew(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
+def find_renewal_period(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Find the period for renewal. It lasts until the end of the grace period, or else of the term."""
     kind_law = law.kinds[kind]
     if not kind_law.renewable or part.expires_on is None:
@@ -101,32 +101,32 @@ def to_renew(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     paid_until = day_before(part.expires_on)
     last_day = day_before(part.grace_until or part.expires_on)
     if kind_law.grace and law.has(clauses.LAST_DAY_COUNTS) and law.last_day(paid_until, kind_law.grace) == last_day:
-        return law.period(clauses.RENEWAL, kind, paid_until, kind_law.grace, TERM, GRACE)
-    return law.grounds(clauses.RENEWAL, kind, TERM, GRACE, last_day=last_day)
+        return law.period(clauses.RENEWAL, kind, paid_until, kind_law.grace, TERM_PATH, GRACE_PATH)
+    return law.grounds(clauses.RENEWAL, kind, TERM_PATH, GRACE_PATH, last_day=last_day)
 
 
-def to_renew_from(kind: Kind, first_day: date | None, law: OfficeLaw) -> Grounds:
+def cite_renewal_opening(kind: Kind, first_day: date | None, law: OfficeLaw) -> Grounds:
     """Build the grounds for the first day on which renewal can be requested."""
-    return law.grounds(clauses.RENEWAL, kind, OPENS, first_day=first_day)
+    return law.grounds(clauses.RENEWAL, kind, RENEWAL_OPENS_PATH, first_day=first_day)
 
 
-def of_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
+def cite_paid_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Build the grounds for the term that has been paid for."""
     last_day = part.expires_on and day_before(part.expires_on)
     law = law.for_part(kind, part.filing_date, part.registered_on)
     if part.shares_term:
         return law.grounds(clauses.INTERNATIONAL_TERM, kind, last_day=last_day)
-    return law.grounds(clauses.TERM, kind, TERM, *law.stated(kind, *_TERM_DETAIL_PATHS), last_day=last_day)
+    return law.grounds(clauses.TERM, kind, TERM_PATH, *law.stated(kind, *_TERM_DETAIL_PATHS), last_day=last_day)
 
 
-def of_longest_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
+def cite_longest_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Build the grounds for the longest possible protection, with all renewals."""
     law = law.for_part(kind, part.filing_date, part.registered_on)
-    paths = law.stated(kind, "registers.KIND.protection.most") or (TERM, *law.stated(kind, *_TERM_DETAIL_PATHS))
+    paths = law.stated(kind, "registers.KIND.protection.most") or (TERM_PATH, *law.stated(kind, *_TERM_DETAIL_PATHS))
     return law.grounds(clauses.TERM, kind, *paths, last_day=part.ends_on and day_before(part.ends_on))
 
 
-def of_end(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
+def cite_end_of_part(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Build the grounds for the end of a part, with its last day of legal effect."""
     kind = right.kind
     cause, ended_on = right.end(part)
@@ -136,7 +136,7 @@ def of_end(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
         return law.grounds(cause, kind, f"{path}.due", f"{path}.grace", f"{path}.counts_from", last_day=last_day)
     if cause is clauses.TERM:
         is_longest = part.expires_on == part.ends_on
-        term = of_longest_term(kind, part, law) if is_longest else of_term(kind, part, law)
+        term = cite_longest_term(kind, part, law) if is_longest else cite_paid_term(kind, part, law)
         return replace(term, last_day=last_day)
     if cause is clauses.REVOCATION:
         paths = (

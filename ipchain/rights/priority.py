@@ -16,17 +16,17 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.right import Basis, Right
 from ipchain.rights.ruling import Refused, RuleContext
-from ipchain.rights.settling import protected_on
+from ipchain.rights.settling import find_first_protected_day
 
 _INVENTIONS = frozenset({Kind.PATENT, Kind.UTILITY_MODEL})
 
 
-def claimed(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tuple[Basis, Grounds | None]:
+def judge_priority_claim(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tuple[Basis, Grounds | None]:
     """Judge a filing's claim to the priority of an earlier right. Return its basis, and the period if it was checked.
 
     Since the edition 2027-01 a failed claim loses only the priority: the basis then has the reason code in `lost`.
     """
-    period = periods.to_claim_priority(earlier.kind, earlier.filed_on, kind, case.law)
+    period = periods.find_priority_period(earlier.kind, earlier.filed_on, kind, case.law)
     if period is None:
         return Basis("priority", earlier.id, lost="priority-not-offered"), None
     if not earlier.title.share_of(act.owner):
@@ -36,11 +36,11 @@ def claimed(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tup
         number for number in sorted(act.nice_classes) if not earlier.scope or number in earlier.scope
     )
     # For other kinds the words are only a title, not what is protected.
-    is_other_mark = kind is Kind.TRADE_MARK and differ(act.words, earlier.words)
+    is_other_mark = kind is Kind.TRADE_MARK and are_words_different(act.words, earlier.words)
     if is_other_mark or (act.nice_classes and not common_classes):
         return Basis("priority", earlier.id, lost="priority-other-subject"), None
 
-    priority_classes = first_classes(earlier, common_classes, case)
+    priority_classes = find_first_filed_classes(earlier, common_classes, case)
     if priority_classes is None:
         return Basis("priority", earlier.id, lost="priority-not-first"), None
     if period.is_over(case.today):
@@ -48,7 +48,7 @@ def claimed(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tup
     return Basis("priority", earlier.id, earlier.filed_on, priority_classes), period
 
 
-def refusal_of_filing(act: Register, kind: Kind, case: RuleContext) -> Refused | None:
+def check_priority_before_2027(act: Register, kind: Kind, case: RuleContext) -> Refused | None:
     """Check a priority claim under the editions before 2027-01, where a failed claim defeats the whole filing.
 
     The claim needs the same kind of right, the same applicant or a successor, and must be in time. None: it succeeds.
@@ -56,7 +56,7 @@ def refusal_of_filing(act: Register, kind: Kind, case: RuleContext) -> Refused |
     earlier = case.ledger.right(act.priority_of)
     if earlier is None:
         return Refused("priority-unknown")
-    period = periods.to_claim_priority(earlier.kind, earlier.filed_on, kind, case.law)
+    period = periods.find_priority_period(earlier.kind, earlier.filed_on, kind, case.law)
     if period is None or earlier.kind is not kind:
         return Refused("priority-not-offered")
     if not earlier.title.share_of(act.owner):
@@ -64,18 +64,20 @@ def refusal_of_filing(act: Register, kind: Kind, case: RuleContext) -> Refused |
     return Refused("priority-too-late", period) if period.is_over(case.today) else None
 
 
-def of_designation(right: Right, case: RuleContext) -> date | None:
+def find_designation_priority(right: Right, case: RuleContext) -> date | None:
     """Find the priority date of a Madrid or Hague designation of today that claims one. None if the claim fails.
 
     A filing at WIPO is itself the international application, so it cannot serve as its own first filing.
     """
     has_priority = right.basis is not None and right.basis.route == "priority" and not right.basis.lost
-    is_first_filing = right.origin != INTERNATIONAL_BUREAU and first_classes(right, right.scope, case) is not None
+    is_first_filing = (
+        right.origin != INTERNATIONAL_BUREAU and find_first_filed_classes(right, right.scope, case) is not None
+    )
     if not has_priority and not is_first_filing:
         return None
 
     claimed_date = priority_date(right)
-    period = periods.to_claim_priority(right.kind, claimed_date, right.kind, case.law)
+    period = periods.find_priority_period(right.kind, claimed_date, right.kind, case.law)
     if period is None or period.is_over(case.today):
         return None
     return claimed_date
@@ -86,7 +88,7 @@ def priority_date(right: Right) -> date:
     return (right.basis and right.basis.ranks_from) or right.filed_on
 
 
-def first_classes(right: Right, classes: tuple[int, ...], case: RuleContext) -> tuple[int, ...] | None:
+def find_first_filed_classes(right: Right, classes: tuple[int, ...], case: RuleContext) -> tuple[int, ...] | None:
     """Find those of these classes for which the right is its owner's first application. None if it is not first at all.
 
     A filing that came too late to claim the priority of its predecessor is still not the first.
@@ -117,9 +119,9 @@ def _is_replaced(previous: Right, later: Right) -> bool:
     """
     part, *other_parts = previous.parts_on(later.filed_on)
     has_ended = not part.is_live and part.stays[-1].since <= later.filed_on
-    return part.office == later.origin and not other_parts and has_ended and protected_on(part) is None
+    return part.office == later.origin and not other_parts and has_ended and find_first_protected_day(part) is None
 
 
-def differ(words: str, other_words: str) -> bool:
+def are_words_different(words: str, other_words: str) -> bool:
     """Return whether both marks have words, and these differ after normalisation."""
     return bool(words and other_words) and normalise_mark(words) != normalise_mark(other_words)

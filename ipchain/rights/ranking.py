@@ -27,49 +27,49 @@ from msgspec import Struct
 from ipchain.names import Digest, OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign
-from ipchain.rights.calendar import last_day
+from ipchain.rights.calendar import compute_last_day
 from ipchain.rights.deal_history import Deal, Shares, build_shares, split_history
 from ipchain.rights.items import Interest
-from ipchain.rights.law import closing_days
+from ipchain.rights.law import build_closing_days
 from ipchain.rights.legal_effect import (
     INTERNATIONAL_BUREAU,
     PLEDGE_EFFECT,
     UNRECORDABLE_BINDS,
     LegalEffect,
-    class_of,
-    ground,
+    build_ground,
+    find_effect_class,
 )
-from ipchain.rights.legal_profile import Effect, Fact, Kind, LegalProfile, path_for
-from ipchain.rights.recorded_dealings import Act
+from ipchain.rights.legal_profile import Effect, Fact, Kind, LegalProfile, resolve_fact_path
+from ipchain.rights.recorded_dealings import RecordedAct
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners, RankedDeal, RightView
 
 _KNOWLEDGE_COUNTS = "registers.KIND.rank.knowledge_counts"
 
 
-class Standing(Struct, frozen=True):
+class OfficeRanking(Struct, frozen=True):
     """A right under one office's law: its owners in law (None if unknown), and the deals that have a rival."""
 
     owners: Owners | None
     deals: tuple[RankedDeal, ...] = ()
 
 
-def with_ranks(
-    view: RightView, right: Right, acts: Sequence[Act], profiles: Mapping[OfficeId, LegalProfile], on: date
+def add_ranks_to_view(
+    view: RightView, right: Right, acts: Sequence[RecordedAct], profiles: Mapping[OfficeId, LegalProfile], on: date
 ) -> RightView:
     """Add to the view each register's Nice classes, owners in law, rival deals and ranked interests."""
     offices = [office for office, _ in view.statuses]
     # The International Bureau has no territory, and so no law on who owns a right.
     rankings = {
-        office: standing(right, acts, profiles[office], on) for office in offices if office != INTERNATIONAL_BUREAU
+        office: rank_deals(right, acts, profiles[office], on) for office in offices if office != INTERNATIONAL_BUREAU
     }
 
     ranked_interests: list[tuple[Interest, int | None]] = []
-    if interests := right.standing_interests(on):
+    if interests := right.list_active_interests(on):
         for office in offices:
             office_interests = [interest for interest in interests if interest.office == office]
             encumbrances = [interest for interest in office_interests if interest.sort != "insolvency"]
-            ranked_interests += in_order_of_rank(encumbrances, right.kind, profiles[office], on)
+            ranked_interests += rank_interests(encumbrances, right.kind, profiles[office], on)
             ranked_interests += [(interest, None) for interest in office_interests if interest.sort == "insolvency"]
 
     return dataclasses.replace(
@@ -81,7 +81,7 @@ def with_ranks(
     )
 
 
-def ranked_effect(deal: RankedDeal) -> LegalEffect:
+def derive_effect_from_rank(deal: RankedDeal) -> LegalEffect:
     """Derive the legal effect of a deal from its rank against a rival."""
     if deal.result == "ranks-first":
         return LegalEffect(None, "yes", deal.contract_on, deal.result, (("rival", deal.rival),), deal.grounds)
@@ -91,7 +91,7 @@ def ranked_effect(deal: RankedDeal) -> LegalEffect:
     return LegalEffect(None, "no", None, deal.result, facts, deal.grounds)
 
 
-def standing(right: Right, acts: Sequence[Act], profile: LegalProfile, on: date) -> Standing:
+def rank_deals(right: Right, acts: Sequence[RecordedAct], profile: LegalProfile, on: date) -> OfficeRanking:
     """Rank the deals in a right under the law of the profile's office. `acts` are the right's, in ledger order."""
     law = _RankingLaw(profile, right.kind, on)
     owners_of_record = right.title.owners()
@@ -106,10 +106,10 @@ def standing(right: Right, acts: Sequence[Act], profile: LegalProfile, on: date)
         owners_in_law = owners_of_record
 
     is_known = profile.is_known and (right.title_place == "here" or right.is_shared)
-    return Standing(owners_in_law if is_known else None, tuple(ranked_deals))
+    return OfficeRanking(owners_in_law if is_known else None, tuple(ranked_deals))
 
 
-def _is_title_decided_after_last_sale(right: Right, acts: Sequence[Act], profile: LegalProfile) -> bool:
+def _is_title_decided_after_last_sale(right: Right, acts: Sequence[RecordedAct], profile: LegalProfile) -> bool:
     """Return whether a decision on the whole title follows the last sale. It may have confirmed that sale's buyer.
 
     A decision on only some classes splits them off. Before the edition 2027-02, a decision did not count if a class had
@@ -136,7 +136,7 @@ def _is_title_decided_after_last_sale(right: Right, acts: Sequence[Act], profile
     return False
 
 
-def in_order_of_rank(
+def rank_interests(
     interests: Sequence[Interest], kind: Kind, profile: LegalProfile, on: date
 ) -> list[tuple[Interest, int | None]]:
     """Sort one register's pledges and seizures, each with its rank from 1, or None where the law does not decide it."""
@@ -202,22 +202,22 @@ class _RankingLaw(Struct, frozen=True):
     def list_facts(self, deal: Deal) -> Iterator[tuple[str, Fact[object]]]:
         """Yield the facts on which the rank of a deal rests, with their paths. The effect of a recordal comes first."""
         if exemption := self._find_recordal_exemption(deal):
-            yield path_for(UNRECORDABLE_BINDS, self.kind), exemption
+            yield resolve_fact_path(UNRECORDABLE_BINDS, self.kind), exemption
         elif deal.verb != "pledge" and self.profile.is_known:
-            yield class_of(deal.verb, self.kind, self.profile)
+            yield find_effect_class(deal.verb, self.kind, self.profile)
 
         paths = (PLEDGE_EFFECT, _KNOWLEDGE_COUNTS) if deal.verb == "pledge" else (_KNOWLEDGE_COUNTS,)
         for path in paths:
             fact = self.profile.fact(path, self.kind)
             if fact is not None:
-                yield path_for(path, self.kind), fact
+                yield resolve_fact_path(path, self.kind), fact
 
     def find_effect(self, verb: Literal["assign", "license", "pledge"]) -> Effect | None:
         """Return the legal effect of recording such a deal, or None if the law does not state it."""
         if verb == "pledge":
             pledge_fact = self.profile.fact(PLEDGE_EFFECT, self.kind)
             return None if pledge_fact is None else pledge_fact.value
-        _, fact = class_of(verb, self.kind, self.profile)
+        _, fact = find_effect_class(verb, self.kind, self.profile)
         return fact.value
 
     def _find_recordal_exemption(self, deal: Deal) -> Fact[object] | None:
@@ -270,7 +270,7 @@ class _RankingLaw(Struct, frozen=True):
         time_limit = self.profile.fact("transfer.record_within", self.kind)
         if time_limit is None:
             return None
-        deadline = last_day(earlier.contract_on, time_limit.value, closing_days(self.profile))
+        deadline = compute_last_day(earlier.contract_on, time_limit.value, build_closing_days(self.profile))
         if earlier.recorded_on is not None:
             return earlier if earlier.recorded_on <= deadline else later
         return None if self.on <= deadline else later
@@ -443,6 +443,6 @@ class _Contest:
             is_claim=not deal.is_entered,
             result=result,
             rival=rival.reference if rival else "",
-            grounds=tuple(ground(path, fact) for path, fact in self._law.list_facts(earlier_deal)),
+            grounds=tuple(build_ground(path, fact) for path, fact in self._law.list_facts(earlier_deal)),
         )
         self.ranked_deals.setdefault(deal.reference, ranked_deal)

@@ -59,7 +59,7 @@ _CLAUSE_BY_LINK_REASON: Final = {
 LINK_REASONS: Final = tuple(_CLAUSE_BY_LINK_REASON)
 """The codes that can arise only with a link to another ledger, or with a court."""
 
-CLAUSE_OF: Final = {
+CLAUSE_BY_REASON: Final = {
     # ---- the entry itself
     "unreadable": clauses.ENTRY,
     "date-impossible": clauses.ENTRY,
@@ -187,5 +187,5 @@ CLAUSE_OF: Final = {
     "not-frozen": clauses.FREEZE,
     **_CLAUSE_BY_LINK_REASON,
 }
-REASONS: Final = tuple(CLAUSE_OF)
+REASONS: Final = tuple(CLAUSE_BY_REASON)
 """All reason codes. Each is covered by a test."""

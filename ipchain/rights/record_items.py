@@ -13,19 +13,19 @@ from typing import Any, Final, get_args, get_type_hints
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import decode, encode, without_empty
+from ipchain.encoding import decode, encode, trim_empty_fields
 from ipchain.errors import EncodingError
 from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import Answer, Assign, Extend, License, Pledge, Record
 from ipchain.rights.calendar import is_term
-from ipchain.rights.crossing import Tokens, title_of
+from ipchain.rights.crossing import FlatTitle, parse_title
 from ipchain.rights.items import LARGEST_AMOUNT, Deposited, Duty, Items, Payment, Royalty
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.licences import Licence
-from ipchain.rights.packed_store import LATER_FIELDS, unpacked_part
+from ipchain.rights.packed_store import LATER_FIELDS, unpack_part
 from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Basis, Correction, Designation, Goods, International, Right
+from ipchain.rights.right import Basis, Correction, Designation, GoodsBatch, International, Right
 from ipchain.rights.routes import ROUTES, USUAL_ROUTE
 from ipchain.rights.view import Owners
 
@@ -52,7 +52,7 @@ class RecordItem(Struct, frozen=True, array_like=True):
 
     @property
     def sort(self) -> str:
-        """A key of `SORTS`."""
+        """A key of `ITEM_TYPES`."""
         return self.key[0]
 
     @property
@@ -87,13 +87,13 @@ class Filing(Struct, frozen=True, array_like=True):
 class Ownership(Struct, frozen=True, array_like=True):
     """The item for the title. `owed` has, for each office that has yet to record a sale, the version of that sale."""
 
-    tokens: Tokens
+    tokens: FlatTitle
     scope: tuple[int, ...]
     words: str
     owed: tuple[tuple[OfficeId, int], ...]
 
 
-class HeldPart(Struct, frozen=True, array_like=True):
+class PartItem(Struct, frozen=True, array_like=True):
     """The item for one register.
 
     `packed` is its part, if any. `answered` is the position of the designation that it has answered, and `recorded` the
@@ -122,7 +122,7 @@ class Asked(Struct, frozen=True, array_like=True):
         return _decode_part(self.packed)
 
 
-class Granted(Struct, frozen=True, array_like=True):
+class LicenceItem(Struct, frozen=True, array_like=True):
     """The item for a licence. It refers to other licences by key, because their numbers differ between ledgers."""
 
     licence: Licence
@@ -130,7 +130,7 @@ class Granted(Struct, frozen=True, array_like=True):
     conflicts: tuple[Key, ...]
 
 
-class Dealt(Struct, frozen=True, array_like=True):
+class DealingItem(Struct, frozen=True, array_like=True):
     """The item for a dealing, with the fields of a `recorded_dealings.Act`."""
 
     reference: str
@@ -146,22 +146,22 @@ class Dealt(Struct, frozen=True, array_like=True):
 
 _ITEMS_FIELD_TYPES: Final = {name: get_args(hint)[0] for name, hint in get_type_hints(Items).items()}
 
-LISTS: Final[Mapping[str, type]] = {
-    "licences": Granted,
+LIST_TYPES: Final[Mapping[str, type]] = {
+    "licences": LicenceItem,
     "corrections": Correction,
-    "goods": Goods,
+    "goods": GoodsBatch,
     **_ITEMS_FIELD_TYPES,
 }
 """The item type of each list of a right, by field name. A new list in `Items` is included automatically."""
 
-SORTS: Final[Mapping[str, type]] = {
+ITEM_TYPES: Final[Mapping[str, type]] = {
     "filing": Filing,
     "title": Ownership,
     "international": International,
-    "part": HeldPart,
+    "part": PartItem,
     "designation": Asked,
-    "dealing": Dealt,
-    **LISTS,
+    "dealing": DealingItem,
+    **LIST_TYPES,
 }
 
 _SHARE_GROUPS: Final = {
@@ -173,23 +173,23 @@ _SHARE_GROUPS: Final = {
 }
 
 
-def shared_as(sort: str) -> str:
+def get_share_group(sort: str) -> str:
     """Return the group that a link must share to publish items of this sort (see `Neighbours.shares`)."""
     return _SHARE_GROUPS.get(sort, "dealings")
 
 
 def is_shared(sort: str, shares: Collection[str]) -> bool:
     """Return whether a link that shares these groups publishes items of this sort."""
-    return sort == "filing" or shared_as(sort) in shares
+    return sort == "filing" or get_share_group(sort) in shares
 
 
-def listed(right: Right, sort: str) -> tuple[Any, ...]:
-    """Return the right's list of this sort, which must be a key of `LISTS`."""
+def get_item_list(right: Right, sort: str) -> tuple[Any, ...]:
+    """Return the right's list of this sort, which must be a key of `LIST_TYPES`."""
     elements: tuple[Any, ...] = getattr(right.items if sort in _ITEMS_FIELD_TYPES else right, sort)
     return elements
 
 
-def deposits_in(name: RightId, items: Iterable[RecordItem]) -> list[Deposited]:
+def list_deposits_in(name: RightId, items: Iterable[RecordItem]) -> list[Deposited]:
     """List the deposits among these items of a record. Those that a division has inherited belong to its parent."""
     return [item.content for item in items if isinstance(item.content, Deposited) and item.content.record == name]
 
@@ -197,9 +197,9 @@ def deposits_in(name: RightId, items: Iterable[RecordItem]) -> list[Deposited]:
 def encode_value(value: object) -> bytes:
     """Encode the value of an item."""
     if isinstance(value, Asked):
-        return encode(replace(value, designation=without_empty(value.designation, LATER_FIELDS)))
-    if isinstance(value, Dealt):
-        return encode(replace(value, action=without_empty(value.action, LATER_FIELDS)))
+        return encode(replace(value, designation=trim_empty_fields(value.designation, LATER_FIELDS)))
+    if isinstance(value, DealingItem):
+        return encode(replace(value, action=trim_empty_fields(value.action, LATER_FIELDS)))
     return encode(value)
 
 
@@ -213,36 +213,36 @@ def decode_items(raw: bytes) -> tuple[RecordItem, ...]:
     items = decode(raw, tuple[RecordItem, ...]) if raw else ()
     for item in items:
         content = item.content
-        if isinstance(content, HeldPart | Asked):
+        if isinstance(content, PartItem | Asked):
             _decode_part(content.packed)
     return items
 
 
 @lru_cache(maxsize=4096)
 def _decode_value(sort: str, value: bytes) -> Any:
-    if sort not in SORTS:
+    if sort not in ITEM_TYPES:
         raise EncodingError(f"no such sort of item: {sort}")
-    return decode(value, SORTS[sort], encode_value)
+    return decode(value, ITEM_TYPES[sort], encode_value)
 
 
 @lru_cache(maxsize=1024)
 def _decode_part(packed: bytes) -> RegisterPart | None:
-    return unpacked_part(packed) if packed else None
+    return unpack_part(packed) if packed else None
 
 
-def is_valid(item: RecordItem, name: RightId, kind: Kind | None, laws: Mapping[OfficeId, OfficeLaw]) -> bool:
+def is_valid_item(item: RecordItem, name: RightId, kind: Kind | None, laws: Mapping[OfficeId, OfficeLaw]) -> bool:
     """Return whether the rules could have written this item of the right `name`, and so can safely read it.
 
     `kind` is None for a record without a right, which can only contain a deposit.
     """
     sort, position, key_name = item.key
-    is_list_item = sort in LISTS or sort in {"designation", "dealing"}
+    is_list_item = sort in LIST_TYPES or sort in {"designation", "dealing"}
     if not 0 < item.version < _NUMBER_LIMIT or not 0 <= position < _NUMBER_LIMIT or is_list_item != bool(position):
         return False
     if not is_list_item and bool(key_name) != (sort == "part"):
         return False
     if kind is None:
-        return any(not deposit.right and deposit.office in laws for deposit in deposits_in(name, (item,)))
+        return any(not deposit.right and deposit.office in laws for deposit in list_deposits_in(name, (item,)))
 
     def registers_kind(office: OfficeId) -> bool:
         return office in laws and kind in laws[office].kinds
@@ -264,20 +264,20 @@ def is_valid(item: RecordItem, name: RightId, kind: Kind | None, laws: Mapping[O
         case Filing() as filing:
             return bool(name) and filing.kind is kind and registers_kind(filing.origin)
         case Ownership(tokens, scope):
-            return title_of(tokens) is not None and list(scope) == sorted(set(scope) & set(range(1, 46)))
+            return parse_title(tokens) is not None and list(scope) == sorted(set(scope) & set(range(1, 46)))
         case International(route=route, keeper=keeper, basis_in=basis_in):
             is_treaty = bool(route) and is_valid_route(route) and isinstance(ROUTES[route].term, Term)
             return is_treaty and (keeper not in laws or registers_kind(keeper)) and basis_in != name
-        case HeldPart() as part_item:
+        case PartItem() as part_item:
             are_numbers_valid = max(part_item.answered, part_item.recorded) < _NUMBER_LIMIT
             return is_valid_part(part_item.part, key_name) and are_numbers_valid
         case Asked(designation) as designation_item:
             if designation.office not in laws or not is_valid_route(designation.route):
                 return False
             return is_valid_part(designation_item.tacit, designation.office)
-        case Granted(licence, parent):
+        case LicenceItem(licence, parent):
             return licence.office in laws and (parent is None or parent < item.key)
-        case Dealt() as dealing:
+        case DealingItem() as dealing:
             return dealing.action.right == name and _has_valid_shares(dealing)
         case Duty(office, royalty=Royalty() as royalty):
             has_terms = any(royalty.every) and is_term(*royalty.every) and is_term(*royalty.beyond)
@@ -289,7 +289,7 @@ def is_valid(item: RecordItem, name: RightId, kind: Kind | None, laws: Mapping[O
             return not hasattr(content, "office") or content.office in laws
 
 
-def _has_valid_shares(dealing: Dealt) -> bool:
+def _has_valid_shares(dealing: DealingItem) -> bool:
     """Check the owners' shares, and the share sold. A refused sale may state any share, unless kept as a claim."""
     action = dealing.action
     shares = [(numerator, denominator) for _, numerator, denominator in dealing.owners]

@@ -28,26 +28,26 @@ from ipchain.rights.legal_effect import (
     Ground,
     LegalEffect,
     Route,
-    effect_of,
-    ended,
-    flawed,
-    ground,
+    build_ended_effect,
+    build_flawed_effect,
+    build_ground,
+    find_legal_effect,
 )
 from ipchain.rights.legal_profile import Kind, LegalProfile, Term
 from ipchain.rights.licences import Licence, goods_overlap
 from ipchain.rights.lifecycle import PHASE, Phase
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
-from ipchain.rights.settling import LifeView, opposed_while, protected_on, settled_on
+from ipchain.rights.settling import LifeView, find_first_protected_day, find_opposition_phase, find_settlement_date
 from ipchain.rights.view import Owners
 from ipchain.structs import replaceable
 
-RECORDED: Final = (Assign, Record, License, Extend, Answer, Pledge)
+RECORDED_ACTIONS: Final = (Assign, Record, License, Extend, Answer, Pledge)
 """The actions kept on record: dealings, recordals of sales by further offices, extensions and their answers."""
 
 
 @replaceable
-class Act(Struct, frozen=True):
+class RecordedAct(Struct, frozen=True):
     """An executed entry in the register of the office `register`.
 
     `asked_on` is the legal date at the office that submitted it, `executed_on` the ledger's. `refusal` is the reason
@@ -87,7 +87,7 @@ class EffectView(Struct, frozen=True):
     conflicts: tuple[str, ...] = ()
 
 
-class Known(Struct, frozen=True):
+class EffectContext(Struct, frozen=True):
     """What the effect of an act on the day `on` depends on, besides the acts and the law.
 
     `flaws` are by the act's reference, and `ranks` by right and reference. `by_class_alone` selects the rules of the
@@ -112,7 +112,7 @@ class Known(Struct, frozen=True):
         return self._licences[right.id].get(entry)
 
 
-_IndexedAct = tuple[int, Act]
+_IndexedAct = tuple[int, RecordedAct]
 """An act with its index in ledger order."""
 
 
@@ -122,7 +122,7 @@ class ActsByOffice:
     `at_all` has the indexes of the acts that can concern any office. `count` is the number of acts indexed.
     """
 
-    def __init__(self, acts: Sequence[Act]) -> None:
+    def __init__(self, acts: Sequence[RecordedAct]) -> None:
         self._acts = acts
         self.count: Final = len(acts)
         self.at_all: Final[list[int]] = []
@@ -141,8 +141,11 @@ class ActsByOffice:
         return [(index, self._acts[index]) for index in sorted(self.at_all + self._indexes_by_office[office])]
 
 
-def effects_at(
-    office: OfficeId, acts: Sequence[Act] | ActsByOffice, get_law: Callable[[int], LegalProfile], context: Known
+def list_effects_at(
+    office: OfficeId,
+    acts: Sequence[RecordedAct] | ActsByOffice,
+    get_law: Callable[[int], LegalProfile],
+    context: EffectContext,
 ) -> tuple[EffectView, ...]:
     """List the effect of each act at this office. `get_law(i)` returns the office's law when act `i` was executed."""
     if office == INTERNATIONAL_BUREAU and not context.by_class_alone:
@@ -168,7 +171,7 @@ def effects_at(
     return tuple(views)
 
 
-def life_at(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> LifeView | None:
+def build_life_view(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> LifeView | None:
     """Build the status history of a right in this office's register, as of a legal date.
 
     Return None if the right has no part there, or if the office's law on opposition is not stated.
@@ -177,7 +180,7 @@ def life_at(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> 
     opposition = profile.opposition.get(right.kind)
     if part is None or opposition is None:
         return None
-    citation = ground("window" if opposition.window else "mode", opposition.window or opposition.mode)
+    citation = build_ground("window" if opposition.window else "mode", opposition.window or opposition.mode)
     basis = right.basis if office == right.origin else None
     return LifeView(
         office=office,
@@ -190,9 +193,9 @@ def life_at(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> 
         filed_on=part.filed_on,
         opposable_until=part.opposable_until,
         stays=tuple((stay.state, stay.since) for stay in part.stays),
-        protected_on=protected_on(part),
-        settled_on=settled_on(part, opposition.mode.value, on),
-        opposed_while=opposed_while(part),
+        protected_on=find_first_protected_day(part),
+        settled_on=find_settlement_date(part, opposition.mode.value, on),
+        opposed_while=find_opposition_phase(part),
         ranks_from=right.ranks_from(part) if profile.has(clauses.ROUTES) else None,
         route=basis.route if basis else part.route,
         basis=basis.right if basis else "",
@@ -200,7 +203,7 @@ def life_at(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> 
     )
 
 
-def _concerns(act: Act, right: Right, office: OfficeId) -> bool:
+def _concerns(act: RecordedAct, right: Right, office: OfficeId) -> bool:
     """Return whether the act can have an effect at this office."""
     action = act.action
     if isinstance(action, Extend):
@@ -222,7 +225,7 @@ def _was_live(part: RegisterPart, on: date) -> bool:
     return bool(states) and PHASE[states[-1]] is not Phase.ENDED
 
 
-def _find_route(act: Act, office: OfficeId) -> Route:
+def _find_route(act: RecordedAct, office: OfficeId) -> Route:
     if act.register == office:
         return Route.OWN
     return Route.INTERNATIONAL if act.register == INTERNATIONAL_BUREAU else Route.ELSEWHERE
@@ -240,7 +243,9 @@ def _group_recordals(acts: Sequence[_IndexedAct], office: OfficeId) -> Mapping[R
     return recordals
 
 
-def _find_decisive_entry(act: Act, recordals: Sequence[_IndexedAct], act_index: int, office: OfficeId) -> Act:
+def _find_decisive_entry(
+    act: RecordedAct, recordals: Sequence[_IndexedAct], act_index: int, office: OfficeId
+) -> RecordedAct:
     """Find the entry by which a dealing counts at this office.
 
     For a sale that is the office's own recordal, else the international one, else the original entry.
@@ -257,13 +262,13 @@ def _find_decisive_entry(act: Act, recordals: Sequence[_IndexedAct], act_index: 
 
 
 def _build_dealing_view(
-    act: Act,
+    act: RecordedAct,
     action: Assign | License | Pledge,
-    recordal: Act,
+    recordal: RecordedAct,
     right: Right,
     office: OfficeId,
     profile: LegalProfile,
-    context: Known,
+    context: EffectContext,
     references: Mapping[Digest, str],
 ) -> EffectView:
     """Build the view of a dealing. `recordal` is the entry that counts here, and `references` are by entry."""
@@ -276,7 +281,7 @@ def _build_dealing_view(
         end = None
         has_right = True
     else:
-        end = _end(act, action, right, office, profile, context)
+        end = _find_end(act, action, right, office, profile, context)
         has_right = bool(right.part(office, context.on) or right.designation(office))
 
     dealing = Dealing(
@@ -300,7 +305,7 @@ def _build_dealing_view(
         route=route,
         contract_on=contract_on,
         entered_on=entered_on,
-        effect=effect_of(dealing, profile, route, context.on),
+        effect=find_legal_effect(dealing, profile, route, context.on),
         conflicts=_list_conflicts(context.find_licence(right, act.entry), right, references),
     )
 
@@ -311,8 +316,13 @@ def _get_verb(action: Assign | License | Pledge) -> DealingVerb:
     return "assign" if isinstance(action, Assign) else "pledge"
 
 
-def _end(
-    act: Act, action: Assign | License | Pledge, right: Right, office: OfficeId, profile: LegalProfile, context: Known
+def _find_end(
+    act: RecordedAct,
+    action: Assign | License | Pledge,
+    right: Right,
+    office: OfficeId,
+    profile: LegalProfile,
+    context: EffectContext,
 ) -> End | None:
     """Find when a dealing ended at this office. Return None while it lasts in the right or in any division of it."""
     ends: list[End | None] = []
@@ -333,16 +343,18 @@ def _end(
                 continue
             # Until the office has divided its part, that part stands for the division too.
             awaits_division = designation is not None and designation.inherits
-            parent_end = right.end_at(office, context.on) if awaits_division else None
+            parent_end = right.find_end_at(office, context.on) if awaits_division else None
             if parent_end:
                 ends.append(parent_end)
                 continue
 
         local_right = member.for_office(office, context.on, profile)
         if isinstance(action, License):
-            ends.append(local_right.end_of(licence or _build_requested_licence(act, action), office, context.on))
+            ends.append(
+                local_right.find_licence_end(licence or _build_requested_licence(act, action), office, context.on)
+            )
         else:
-            ends.append(_find_discharge(member, act.reference) or local_right.end_at(office, context.on, goods))
+            ends.append(_find_discharge(member, act.reference) or local_right.find_end_at(office, context.on, goods))
 
     if None in ends:
         return None
@@ -368,7 +380,7 @@ def _walk_divisions(right: Right, rights: Mapping[RightId, Right]) -> Iterator[R
             yield from _walk_divisions(division, rights)
 
 
-def _build_requested_licence(act: Act, request: License) -> Licence:
+def _build_requested_licence(act: RecordedAct, request: License) -> Licence:
     """Build the licence that a refused entry asked to record. It may still be valid in law."""
     length = (request.term_years, request.term_months, request.term_days)
     until = add_term(act.executed_on, Term(*length)) if any(length) and is_term(*length) else None
@@ -393,13 +405,13 @@ def _list_conflicts(licence: Licence | None, right: Right, references: Mapping[D
         return ()
     by_number = {recorded.number: recorded for recorded in right.licences}
     return tuple(
-        references.get(by_number[number].entry) or held_licence_name(right.id, number)
+        references.get(by_number[number].entry) or format_imported_licence_reference(right.id, number)
         for number in licence.conflicts
         if number in by_number
     )
 
 
-def held_licence_name(right: RightId, number: int) -> str:
+def format_imported_licence_reference(right: RightId, number: int) -> str:
     """Format the reference of a licence that came with its right, and so has no request of its own."""
     return f"{right}/licence-{number}"
 
@@ -408,17 +420,17 @@ def held_licence_name(right: RightId, number: int) -> str:
 
 
 def _build_extension_view(
-    act: Act, right: Right, office: OfficeId, refusal_reason: str, profile: LegalProfile, context: Known
+    act: RecordedAct, right: Right, office: OfficeId, refusal_reason: str, profile: LegalProfile, context: EffectContext
 ) -> EffectView:
     """Build the view of an extension. `refusal_reason` is why the designated office refused it, if it did."""
     part = right.part(office, context.on)
     effect = _find_extension_effect(act, right, part, refusal_reason, profile)
     if flaw := context.flaws.get(act.reference):
-        effect = flawed(flaw)
+        effect = build_flawed_effect(flaw)
     elif effect.reason == "right-ended" and not context.by_class_alone:
-        end = right.for_office(office, context.on, profile).end_at(office, context.on)
+        end = right.for_office(office, context.on, profile).find_end_at(office, context.on)
         if end:
-            effect = ended(end, profile, right.kind)
+            effect = build_ended_effect(end, profile, right.kind)
     return EffectView(
         office=office,
         right=right.id,
@@ -433,7 +445,7 @@ def _build_extension_view(
 
 
 def _find_extension_effect(
-    act: Act, right: Right, part: RegisterPart | None, refusal_reason: str, profile: LegalProfile
+    act: RecordedAct, right: Right, part: RegisterPart | None, refusal_reason: str, profile: LegalProfile
 ) -> LegalEffect:
     """Derive the effect of an extension from the office's answer, and then from the right's state in its register."""
     grounds = _list_opposition_grounds(profile, right.kind)
@@ -443,10 +455,10 @@ def _find_extension_effect(
         return UNDER_UNKNOWN_LAW
     if part is None:
         time_limit = profile.madrid.refusal_months
-        time_limit_grounds = () if time_limit is None else (ground("madrid.refusal_months", time_limit),)
+        time_limit_grounds = () if time_limit is None else (build_ground("madrid.refusal_months", time_limit),)
         return LegalEffect(None, "unknown", None, "not-answered", grounds=time_limit_grounds)
     if part.phase is Phase.PROTECTED:
-        return LegalEffect(None, "yes", protected_on(part), "protected", grounds=grounds)
+        return LegalEffect(None, "yes", find_first_protected_day(part), "protected", grounds=grounds)
     if part.phase is Phase.PENDING:
         return LegalEffect(None, "no", None, "not-registered-yet", grounds=grounds)
     if PHASE[part.stays[0].state] is Phase.ENDED:
@@ -459,10 +471,10 @@ def _list_opposition_grounds(profile: LegalProfile, kind: Kind) -> tuple[Ground,
     if opposition is None:
         return ()
     path = f"registers.{kind.value}.opposition"
-    mode = ground(f"{path}.mode", opposition.mode)
+    mode = build_ground(f"{path}.mode", opposition.mode)
     if opposition.window is None:
         return (mode,)
-    return mode, ground(f"{path}.window", opposition.window)
+    return mode, build_ground(f"{path}.window", opposition.window)
 
 
 def _collect_refusal_reasons(acts: Sequence[_IndexedAct]) -> Mapping[RightId, str]:

@@ -31,44 +31,53 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights import clauses, periods
-from ipchain.rights.accounts import Account, accounts_of
+from ipchain.rights.accounts import Account, list_accounts
 from ipchain.rights.actions import Action, Answer, Assign, Import, Register
-from ipchain.rights.cached_execution import CachedBlock, CachedExecution, Indexed, SharedActs
+from ipchain.rights.cached_execution import CachedBlock, CachedExecution, IndexUpdate, SharedActs
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
-from ipchain.rights.certificates import why_outdated
+from ipchain.rights.certificates import find_outdated_reason
 from ipchain.rights.dealing import MOVE_TOGETHER
 from ipchain.rights.deposits import Deposits
-from ipchain.rights.duties import with_lapses
+from ipchain.rights.duties import update_lapse_dates
 from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
-from ipchain.rights.entry_reader import ParsedEntry, counts_from, read
-from ipchain.rights.extracts import Extract, extracts_of
-from ipchain.rights.filing import clashing_classes, obstacle
+from ipchain.rights.entry_reader import ParsedEntry, find_effective_date, parse_entry
+from ipchain.rights.extracts import Extract, list_extracts
+from ipchain.rights.filing import find_conflicting_classes, obstacle
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.growing_lists import GrowingLists
 from ipchain.rights.items import Deposited
-from ipchain.rights.judge import is_order, judge
-from ipchain.rights.law import TABLES, OfficeLaw, laws_of, table_for_imports, without_kinds
-from ipchain.rights.legal_effect import graver
+from ipchain.rights.judge import is_court_order, judge
+from ipchain.rights.law import LIFE_CYCLE_TABLES, OfficeLaw, build_office_laws, clear_kinds_of_courts, get_import_table
+from ipchain.rights.legal_effect import choose_decisive_flaw
 from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.neighbours import ALONE, Neighbours
+from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
 from ipchain.rights.overturned_deals import find_overturned_deals
-from ipchain.rights.packed_store import Dealings, PackedRights
-from ipchain.rights.parts import RegisterPart, new_office_record
-from ipchain.rights.ranking import ranked_effect, standing, with_ranks
-from ipchain.rights.reasons import CLAUSE_OF
+from ipchain.rights.packed_store import PackedDealings, PackedRights
+from ipchain.rights.parts import RegisterPart, open_part
+from ipchain.rights.ranking import add_ranks_to_view, derive_effect_from_rank, rank_deals
+from ipchain.rights.reasons import CLAUSE_BY_REASON
 from ipchain.rights.receipt import Outcome, Receipt
-from ipchain.rights.record_items import FILING, TITLE, RecordItem, deposits_in, is_valid
-from ipchain.rights.recorded_dealings import RECORDED, Act, ActsByOffice, EffectView, Known, effects_at, life_at
-from ipchain.rights.right import Right, plain, shared, view_of
+from ipchain.rights.record_items import FILING, TITLE, RecordItem, is_valid_item, list_deposits_in
+from ipchain.rights.recorded_dealings import (
+    RECORDED_ACTIONS,
+    ActsByOffice,
+    EffectContext,
+    EffectView,
+    RecordedAct,
+    build_life_view,
+    list_effects_at,
+)
+from ipchain.rights.right import Right, mark_as_shared, to_plain_values
+from ipchain.rights.right_view import build_right_view
 from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
 from ipchain.rights.settling import LifeView
-from ipchain.rights.shared_record import Kept, SharedRecord
-from ipchain.rights.split_by_offices import following
+from ipchain.rights.shared_record import SharedRecord, WrittenItems
+from ipchain.rights.split_by_offices import follow_basic_mark
 from ipchain.rights.view import EntryAt, RightView
 
 _RESUBMITTED_REASONS: Final = frozenset({"number-used", *KEY_FAULTS})
 
-MANY_OFFICES: Final = 8
+MIN_OFFICES_TO_CACHE_BLOCKS: Final = 8
 """From this many offices on, the results of whole blocks are cached. For fewer, that costs more time than it saves."""
 
 ExecutionKey = tuple[Digest, Height, int, Digest, int]
@@ -164,7 +173,7 @@ class Registers:
         cache: ExecutionCache | None = None,
         laws: Mapping[OfficeId, OfficeLaw] | None = None,
         courts: Mapping[OfficeId, OfficeId] | None = None,
-        neighbours: Neighbours = ALONE,
+        neighbours: Neighbours = NO_NEIGHBOURS,
         order: dict[Digest, int] | None = None,
     ) -> None:
         """Create empty registers for the offices in `profiles`.
@@ -177,14 +186,14 @@ class Registers:
         self._courts = courts or {}
         self._profile_history = [(0, profiles)]
         """Each set of profiles that was in force, newest first, with the number of dealings executed before it."""
-        self._laws = without_kinds(laws or laws_of(profiles), self._courts)
+        self._laws = clear_kinds_of_courts(laws or build_office_laws(profiles), self._courts)
         self._all_laws = {**neighbours.laws, **self._laws}
         """The laws of this ledger's offices and of those of other ledgers."""
         self._suspended: tuple[OfficeId, ...] = ()
 
         # Execution.
         self._cache = cache
-        self._caches_blocks = order is not None and len(profiles) >= MANY_OFFICES
+        self._caches_blocks = order is not None and len(profiles) >= MIN_OFFICES_TO_CACHE_BLOCKS
         self._root = digest_of(("ipchain", "rights"))
         self._list_encoder = GrowingLists()
         self._today = date.min
@@ -199,7 +208,7 @@ class Registers:
 
         # The contents. Offices that share the cache also share rights and digests, and packing would copy them.
         self._rights: PackedRights | dict[RightId, Right] = PackedRights() if cache is None else {}
-        self._acts: SharedActs | Dealings = Dealings() if cache is None else SharedActs([], 0)
+        self._acts: SharedActs | PackedDealings = PackedDealings() if cache is None else SharedActs([], 0)
         self.deposits: Final = Deposits()
 
         # Indexes.
@@ -224,7 +233,7 @@ class Registers:
         self.neighbours = neighbours
         self.records: Final[dict[RightId, SharedRecord]] = {}
         """The records of the rights that are shared with other ledgers. Read-only."""
-        self._written_items: list[Kept] = []
+        self._written_items: list[WrittenItems] = []
         self.shown_by_others: Final[set[RightId]] = set()
         """The rights named in packets from other ledgers, including refused packets. `Border` adds them."""
 
@@ -268,7 +277,7 @@ class Registers:
                 self._cache[block_key] = block
         return receipts
 
-    def has_result(self, height: Height, batch: Batch, first: int) -> bool:
+    def has_cached_block(self, height: Height, batch: Batch, first: int) -> bool:
         """Return whether another office has applied this batch and cached the result of the whole block."""
         return self._caches_blocks and self._build_block_key(height, batch, first) in (self._cache or ())
 
@@ -280,13 +289,15 @@ class Registers:
         if stored_right is None:
             return None
         day = max(on, self._today)
-        view = view_of(stored_right, day, self._all_laws)
+        view = build_right_view(stored_right, day, self._all_laws)
         if not self.has(clauses.RANK):
             return view
         _, profiles = self._profile_history[0]
-        return with_ranks(view, stored_right, self.acts_on(right), {**self.neighbours.profiles, **profiles}, day)
+        return add_ranks_to_view(
+            view, stored_right, self.list_dealings(right), {**self.neighbours.profiles, **profiles}, day
+        )
 
-    def acts_on(self, right: RightId) -> list[Act]:
+    def list_dealings(self, right: RightId) -> list[RecordedAct]:
         """List the dealings in a right since the edition 2027-01, including refused ones."""
         return [self._acts[index] for index in self._act_indexes.get(right, ())]
 
@@ -297,17 +308,17 @@ class Registers:
     def extracts(self, offices: Collection[OfficeId], on: date) -> Iterator[Extract]:
         """Extract these offices' registers as of `today` or a later date. Later entries do not change the result."""
         laws = {office: law for office, law in self._all_laws.items() if office in offices}
-        return extracts_of(self._rights.copy(), laws, on)
+        return list_extracts(self._rights.copy(), laws, on)
 
     def page(self, first: int, count: int, text: str = "") -> tuple[list[RightId], int | None]:
         """Return a page of names, as `PackedRights.page` does. Only registers without a shared cache support this."""
         assert isinstance(self._rights, PackedRights)
         return self._rights.page(first, count, text)
 
-    def extracts_named(self, names: Iterable[RightId], office: OfficeId, on: date) -> Iterator[Extract]:
+    def build_named_extracts(self, names: Iterable[RightId], office: OfficeId, on: date) -> Iterator[Extract]:
         """Extract these rights from one office's register, as of `today` or a later date."""
         laws = {office: self._all_laws[office]} if office in self._all_laws else {}
-        return extracts_of(self._rights, laws, on, filter(None, map(self._rights.get, names)))
+        return list_extracts(self._rights, laws, on, filter(None, map(self._rights.get, names)))
 
     def effects(self, office: OfficeId, on: date, flaws: Mapping[str, str] | None = None) -> tuple[EffectView, ...]:
         """Return the legal effect at this office of every dealing, including refused ones, in ledger order.
@@ -327,23 +338,26 @@ class Registers:
         names = self._list_rights_to_rank(self._acts_by_office)
 
         ranks = {
-            (name, deal.reference): ranked_effect(deal)
+            (name, deal.reference): derive_effect_from_rank(deal)
             for name in names
-            for deal in standing(self._rights[name], self.acts_on(name), profile, day).deals
+            for deal in rank_deals(self._rights[name], self.list_dealings(name), profile, day).deals
         }
         all_flaws = dict(flaws or {})
         if profile.has(clauses.FORGED_SALE):
             for name in names:
-                overturned = find_overturned_deals(self._rights[name], self.acts_on(name), office, self._rights)
-                all_flaws |= {reference: graver(all_flaws.get(reference, ""), flaw) for reference, flaw in overturned}
+                overturned = find_overturned_deals(self._rights[name], self.list_dealings(name), office, self._rights)
+                all_flaws |= {
+                    reference: choose_decisive_flaw(all_flaws.get(reference, ""), flaw)
+                    for reference, flaw in overturned
+                }
 
         rights = ChainMap(self._find_successors(office, names), self._rights)
         inherited = {
             name: record.value(FILING).inherits for name, record in self.records.items() if name in self._rights
         }
         by_class_alone = flaws is None and not profile.has(clauses.RANK)
-        context = Known(rights, day, all_flaws, ranks, by_class_alone, inherited)
-        return effects_at(office, self._acts_by_office, find_law_at, context)
+        context = EffectContext(rights, day, all_flaws, ranks, by_class_alone, inherited)
+        return list_effects_at(office, self._acts_by_office, find_law_at, context)
 
     def _list_rights_to_rank(self, acts_by_office: ActsByOffice) -> list[RightId]:
         """List the rights with a sale, recordal, licence or pledge since the edition 2027-01."""
@@ -357,7 +371,7 @@ class Registers:
         """Map each right whose part at this office was sold separately to the right that has that part now."""
         successors: dict[RightId, Right] = {}
         for name in reversed(names):
-            for act in self.acts_on(name):
+            for act in self.list_dealings(name):
                 is_sold = isinstance(act.action, Assign) and act.divided and office in act.action.territory
                 if is_sold and self._rights[name].part(office, self._today) is None:
                     division = RightId(act.divided)
@@ -381,9 +395,9 @@ class Registers:
             opposition = profiles[office].opposition.get(stored_right.kind)
             if opposition is None:
                 continue
-            cycle = TABLES[stored_right.kind][opposition.mode.value]
-            if part.cycle is cycle or part.cycle is table_for_imports(cycle):
-                return life_at(office, stored_right, profiles[office], max(on, self._today))
+            cycle = LIFE_CYCLE_TABLES[stored_right.kind][opposition.mode.value]
+            if part.cycle is cycle or part.cycle is get_import_table(cycle):
+                return build_life_view(office, stored_right, profiles[office], max(on, self._today))
         return None
 
     def accounts(self, right: RightId, office: OfficeId, on: date) -> tuple[Account, ...]:
@@ -391,8 +405,8 @@ class Registers:
         stored_right = self._rights.get(right)
         if stored_right is None:
             return ()
-        divisions = [name for name in self.relatives(right) if name.rpartition("/")[0] == right]
-        accounts = list(accounts_of(stored_right, self._all_laws[office], max(on, self._today)))
+        divisions = [name for name in self.list_relatives(right) if name.rpartition("/")[0] == right]
+        accounts = list(list_accounts(stored_right, self._all_laws[office], max(on, self._today)))
         for division in divisions:
             accounts += self.accounts(division, office, on)
         return tuple(accounts)
@@ -406,14 +420,14 @@ class Registers:
         """Return whether this office, on this ledger, owes an answer to a designation of the right."""
         return office in self._awaiting.get(right, ()) and office in self._laws
 
-    def answer_by_law(self, office: OfficeId, right: RightId) -> Answer:
+    def build_required_answer(self, office: OfficeId, right: RightId) -> Answer:
         """Build the answer to a designation that the office's law requires."""
         stored_right = self._rights.get(right)
         if stored_right is None:
             return Answer(right, accept=False, reason="not-designated")
-        return self.answer_to(office, stored_right)
+        return self.build_answer(office, stored_right)
 
-    def answer_to(self, office: OfficeId, right: Right) -> Answer:
+    def build_answer(self, office: OfficeId, right: Right) -> Answer:
         """Build the answer that the office's law requires, for a right that need not be stored yet."""
         designation = right.designation(office)
         refusal = Refused("not-designated") if designation is None else obstacle(self._laws[office], right, designation)
@@ -424,7 +438,7 @@ class Registers:
         needs_examination = designation is not None and not reason and not designation.inherits
         if needs_examination and self.has_earlier_mark(right, office):
             refuses_partially = self._laws[office].has(clauses.PARTIAL_REFUSAL)
-            if not refuses_partially or clashing_classes(right, office, self) == right.scope:
+            if not refuses_partially or find_conflicting_classes(right, office, self) == right.scope:
                 reason = "earlier-mark"
         return Answer(right.id, accept=not reason, reason=reason)
 
@@ -433,14 +447,14 @@ class Registers:
 
         The certificate concerns the right `name`, or else the right that the entry names.
         """
-        parsed = read(entry)
+        parsed = parse_entry(entry)
         right = self._rights.get(RightId(name) or parsed.right)
         if right is None or issuer not in self._laws or not self._laws[issuer].has(clauses.CERTIFICATES):
             return ""
         entered_on = self._cap_date(parsed) if is_ordinal(parsed.legal_date) else self._today
         retitled = self._title_changed_at.get(right.id, 0)
         day = max(on, self._today)
-        return why_outdated(
+        return find_outdated_reason(
             right, issuer, parsed.entry, parsed.action, entered_on=entered_on, retitled=retitled, on=day
         )
 
@@ -459,7 +473,7 @@ class Registers:
 
     def like_marks(self, right: Right, office: OfficeId) -> Iterable[Right]:
         """List the office's other live marks with the same words and a common class, if its law considers them."""
-        return tuple(self._marks.alike(right, office, self._today))
+        return tuple(self._marks.find_identical_marks(right, office, self._today))
 
     def filed_alike(self, right: Right) -> Sequence[Right]:
         """List the rights, in any register, that have the same words and an owner in common with this one."""
@@ -495,7 +509,7 @@ class Registers:
         parts = self._latest_filed_parts.get((office, kind))
         today = self._backdated_to or self._today
         if parts is None or parts[0].number != number or parts[0].filed_on != today:
-            part = new_office_record(office, self._laws[office].kinds[kind], number, today, today)
+            part = open_part(office, self._laws[office].kinds[kind], number, today, today)
             parts = self._latest_filed_parts[office, kind] = (part,)
         return parts
 
@@ -510,7 +524,7 @@ class Registers:
 
     def reject_signature(self, height: Height, index: int, entry: SignedTransaction, reason: str) -> Receipt:
         """Refuse an entry for its key or reference. Its number stays free: the office may not have sent it."""
-        parsed = read(entry)
+        parsed = parse_entry(entry)
         status = self._get_status(parsed)
         if parsed.entry in self.executed:
             return self._build_receipt(parsed, "repeated", "", status)
@@ -526,13 +540,13 @@ class Registers:
         if entry.digest in self.executed:
             return "repeated"
         self.executed.add(entry.digest)
-        return self._open_envelope(read(entry))
+        return self._open_envelope(parse_entry(entry))
 
     def note_day(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
         """Execute an entry that only advances the legal date and has no number. An older edition cannot read it."""
-        parsed = read(entry)
+        parsed = parse_entry(entry)
         is_readable = self.has(clauses.LEDGER_DAY) and is_ordinal(parsed.legal_date)
-        if not is_readable or entry.digest in self.executed or self.refusal_of_office(parsed.signer):
+        if not is_readable or entry.digest in self.executed or self.check_office(parsed.signer):
             return self.execute(height, index, entry)
 
         self.executed.add(entry.digest)
@@ -540,7 +554,7 @@ class Registers:
         position = EntryAt(height, index, entry.digest, parsed.signer)
         return self.close_entry(position, entry, parsed.right, parsed.signer, None)
 
-    def refusal_of_office(self, office: OfficeId) -> str:
+    def check_office(self, office: OfficeId) -> str:
         """Return the reason code for which nothing can be entered in this office's register, or "" if there is none."""
         if office not in self._laws:
             return "unknown-office"
@@ -568,20 +582,20 @@ class Registers:
         Without a ruling, the entry is final and writes no right. `reference` is the name of the request on the ledger
         that sent it.
         """
-        parsed = replace(read(entry), right=right)
+        parsed = replace(parse_entry(entry), right=right)
         if ruling is None:
             receipt = self._build_receipt(parsed, "final", "", self._get_status(parsed))
             self._update_root(position, receipt, ())
             return receipt
 
         if isinstance(ruling, Entered) and ruling.right.items.duties and office in self._laws:
-            ruling = replace(ruling, right=with_lapses(ruling.right, self.case(office, position)))
+            ruling = replace(ruling, right=update_lapse_dates(ruling.right, self.case(office, position)))
         receipt, _ = self._apply_ruling(parsed, position, office, ruling, reference)
         return receipt
 
     def repeated(self, entry: SignedTransaction) -> Receipt:
         """Build the receipt for an entry that was executed before."""
-        parsed = read(entry)
+        parsed = parse_entry(entry)
         return self._build_receipt(parsed, "repeated", "", self._get_status(parsed))
 
     def index_request(
@@ -592,7 +606,7 @@ class Registers:
         `before` is the right before the request, if this ledger had it.
         """
         owners = before.title.owners() if before is not None and before.is_shared else ()
-        act = Act(reference, office, entry, action, self._today, self._today, refusal, owners)
+        act = RecordedAct(reference, office, entry, action, self._today, self._today, refusal, owners)
         self._append_dealing(act)
         self._share_dealing(act)
 
@@ -608,7 +622,7 @@ class Registers:
         # An office that stops accepting a kind of right still maintains the existing ones.
         self._laws = {
             office: replace(law, kinds={**self._laws[office].kinds, **law.kinds})
-            for office, law in without_kinds(laws_of(profiles), self._courts).items()
+            for office, law in clear_kinds_of_courts(build_office_laws(profiles), self._courts).items()
         }
         self._all_laws = {**self.neighbours.laws, **self._laws}
         self._marks = self._index_marks()
@@ -628,20 +642,20 @@ class Registers:
         self._all_laws = {**self.neighbours.laws, **self._laws}
         for name in names:
             if name not in self.records:
-                self._write((shared(self._rights[name]),))
+                self._write((mark_as_shared(self._rights[name]),))
 
         unshared_deposits = [deposit for deposit in self.deposits.values() if deposit.record not in self.records]
         for deposit in unshared_deposits:
             self._share_deposit(deposit, deposit.reference)
         self.mix_into_root(digest_of(("sharing", link, tuple(names))))
 
-    def take_kept(self) -> list[Kept]:
+    def take_written_items(self) -> list[WrittenItems]:
         """Return the items of shared records that this ledger has written since the last call."""
         written_items = self._written_items
         self._written_items = []
         return written_items
 
-    def relatives(self, name: RightId) -> list[RightId]:
+    def list_relatives(self, name: RightId) -> list[RightId]:
         """List the stored rights that are shared together with this one: its parent, its basis and its divisions."""
         right = self._rights.get(name)
         if right is None:
@@ -659,13 +673,13 @@ class Registers:
             number += 1
         return relatives
 
-    def refusal_of_items(self, name: RightId, items: Sequence[RecordItem]) -> str:
+    def check_items(self, name: RightId, items: Sequence[RecordItem]) -> str:
         """Check items that another ledger sent for the right of this name. Return a reason code, or "" if valid."""
         record = self.records.get(name)
         items_by_key = {item.key: item for item in items}
         if name not in self._rights:
             # A deposit without a right has a record of its own.
-            if items and all(is_valid(item, name, None, self._all_laws) for item in items):
+            if items and all(is_valid_item(item, name, None, self._all_laws) for item in items):
                 return ""
             if record is not None or FILING not in items_by_key or TITLE not in items_by_key:
                 return "unknown-right"
@@ -673,7 +687,7 @@ class Registers:
             return "right-exists"
 
         filing = items_by_key[FILING].content if FILING in items_by_key or record is None else record.value(FILING)
-        if filing is None or not all(is_valid(item, name, filing.kind, self._all_laws) for item in items):
+        if filing is None or not all(is_valid_item(item, name, filing.kind, self._all_laws) for item in items):
             return "unreadable"
 
         if record is not None and filing != record.value(FILING):
@@ -690,12 +704,12 @@ class Registers:
         are_parts_authorised = all(item.key[2] in seats.get(item.keeper, ()) for item in items if item.sort == "part")
         return "" if are_parts_authorised else "unreadable"
 
-    def copy_in(self, name: RightId, items: Sequence[RecordItem], position: EntryAt) -> None:
+    def merge_foreign_items(self, name: RightId, items: Sequence[RecordItem], position: EntryAt) -> None:
         """Merge valid items from other ledgers into a right's record. The entry at `position` delivered them."""
         previous_right = self._rights.get(name)
         record = self.records.setdefault(name, SharedRecord(self.neighbours.here))
         self.mix_into_root(digest_of((name, tuple(items))))
-        for deposit in deposits_in(name, items):
+        for deposit in list_deposits_in(name, items):
             if deposit.key not in self._confidential_entries:
                 self.deposits.put(deposit)
         if previous_right is None and all(item.key != FILING for item in items):  # a deposit without a right
@@ -706,20 +720,20 @@ class Registers:
         right = record.merge(name, items, previous_right)
         basic_right = self._rights.get(right.international.basis_in) if right.international else None
         if basic_right is not None:
-            right = following(basic_right, right)
+            right = follow_basic_mark(basic_right, right)
         if any(item.sort != "dealing" for item in items):
             right = right.entered(position)
         self._write((right,), None)
 
         for item in sorted(new_dealings, key=lambda item: item.key):
-            self._append_dealing(Act(*astuple(item.content)))
+            self._append_dealing(RecordedAct(*astuple(item.content)))
 
     def _share_changes(self, previous_right: Right | None, right: Right, reference: str) -> None:
         """Write to the right's record what a local entry has changed. Sharing a right also shares its relatives."""
         record = self.records.get(right.id)
         if record is not None and previous_right is not None:
             if items := record.note(previous_right, right):
-                self._written_items.append(Kept(right.id, reference, right.history[-1], tuple(items)))
+                self._written_items.append(WrittenItems(right.id, reference, right.history[-1], tuple(items)))
             return
 
         parent_record = self.records.get(right.divided_from) if previous_right is None else None
@@ -727,20 +741,22 @@ class Registers:
         parent = None if parent_record is None else (parent_record, self._rights[right.divided_from])
         items = record.begin(right, parent)
         if previous_right is not None and previous_right.abroad is not None and not previous_right.abroad.is_whole:
-            items = record.rank_first_hand(right)  # it has crossed as a dossier, so other ledgers begin a record too
-        items += map(record.note_dealing, self.acts_on(right.id))
-        self._written_items.append(Kept(right.id, reference, right.history[-1], tuple(items)))
+            items = record.raise_first_hand_versions(
+                right
+            )  # it has crossed as a dossier, so other ledgers begin a record too
+        items += map(record.write_dealing, self.list_dealings(right.id))
+        self._written_items.append(WrittenItems(right.id, reference, right.history[-1], tuple(items)))
 
-        for name in self.relatives(right.id):
+        for name in self.list_relatives(right.id):
             if not self._rights[name].is_shared:
-                self._write((shared(self._rights[name]),), reference)
+                self._write((mark_as_shared(self._rights[name]),), reference)
 
-    def _share_dealing(self, act: Act) -> None:
+    def _share_dealing(self, act: RecordedAct) -> None:
         """Add a dealing to the record of its right, if that is shared."""
         name = act.action.right
         if name in self.records and act.owners:
-            item = self.records[name].note_dealing(act)
-            self._written_items.append(Kept(name, act.reference, self._rights[name].history[-1], (item,)))
+            item = self.records[name].write_dealing(act)
+            self._written_items.append(WrittenItems(name, act.reference, self._rights[name].history[-1], (item,)))
 
     def _share_deposit(self, deposit: Deposited, reference: str) -> None:
         """Share a deposit that this ledger has made or changed, if any link shares deposits."""
@@ -748,10 +764,10 @@ class Registers:
         if not self.neighbours.deposit_links:
             return
         if not deposit.right:
-            item = self.records.setdefault(name, SharedRecord(self.neighbours.here)).note_alone(deposit)
-            self._written_items.append(Kept(name, reference, self._confidential_entries[deposit.key], (item,)))
+            item = self.records.setdefault(name, SharedRecord(self.neighbours.here)).write_lone_deposit(deposit)
+            self._written_items.append(WrittenItems(name, reference, self._confidential_entries[deposit.key], (item,)))
         elif name not in self.records:
-            self._write((shared(self._rights[name]),), reference)
+            self._write((mark_as_shared(self._rights[name]),), reference)
 
     def _refuse_foreign_changes(self, ruling: Ruling | Imported) -> Ruling | Imported:
         """Turn a ruling into a refusal if it changes an item that only another ledger may write.
@@ -782,7 +798,7 @@ class Registers:
         """Set the ledger's legal date without an entry."""
         self._today = today
 
-    def rehearse(self, parsed: ParsedEntry, position: EntryAt, today: date) -> Ruling | Imported:
+    def dry_run(self, parsed: ParsedEntry, position: EntryAt, today: date) -> Ruling | Imported:
         """Set the legal date and judge an entry, without writing any right. Its signer and number are not checked."""
         self.begin_day(today)
         refusal = "" if is_ordinal(parsed.legal_date) else "date-impossible"
@@ -801,14 +817,14 @@ class Registers:
         if entry.digest in self.executed:
             return self.repeated(entry)
         if self._cache is None:
-            return self._judge_and_write(height, index, read(entry)).receipt
+            return self._judge_and_write(height, index, parse_entry(entry)).receipt
 
         key = (self._root, height, index, entry.digest, self.latest_day)
         execution = self._cache.get(key)
         if isinstance(execution, CachedExecution):
             self._apply_cached(execution)
         else:
-            execution = self._cache[key] = self._judge_and_write(height, index, read(entry))
+            execution = self._cache[key] = self._judge_and_write(height, index, parse_entry(entry))
         return execution.receipt
 
     def _build_block_key(self, height: Height, batch: Batch, first: int) -> ExecutionKey | None:
@@ -878,7 +894,7 @@ class Registers:
         if self.records:
             ruling = self._refuse_foreign_changes(ruling)
 
-        previous_right = self._rights.get(parsed.right) if type(parsed.action) in RECORDED else None
+        previous_right = self._rights.get(parsed.right) if type(parsed.action) in RECORDED_ACTIONS else None
         receipt, written_rights = self._apply_ruling(parsed, position, office, ruling)
         self._note_refused_deposit(parsed, receipt)
 
@@ -886,7 +902,7 @@ class Registers:
         if receipt.reason != "unreadable":
             update = self._build_index_update(parsed, position, receipt, written_rights)
         if not isinstance(ruling, Refused) and ruling.deposit is not None:
-            update = replace(update or Indexed((), None, None), deposit=ruling.deposit)
+            update = replace(update or IndexUpdate((), None, None), deposit=ruling.deposit)
         if update and update.act and previous_right:
             ranks_deals = office in self._laws and self._laws[office].has(clauses.RANK)
             if ranks_deals:
@@ -911,7 +927,7 @@ class Registers:
         """
         office = parsed.signer
         action = parsed.action
-        if office in self._courts and action is not None and is_order(action, self._laws[office]):
+        if office in self._courts and action is not None and is_court_order(action, self._laws[office]):
             office = self._courts[office]
             if not refusal and office not in self._laws:
                 refusal = "unknown-office"
@@ -919,7 +935,7 @@ class Registers:
             return office, Refused(refusal)
 
         if parsed.received_on is not None or parsed.legal_date < self._today.toordinal():
-            day_or_reason = counts_from(parsed, self._laws[parsed.signer], self._today)
+            day_or_reason = find_effective_date(parsed, self._laws[parsed.signer], self._today)
             if isinstance(day_or_reason, str):
                 refusal = day_or_reason
             elif day_or_reason < self._today:
@@ -958,8 +974,8 @@ class Registers:
         if right is not None and reason == "life-cycle":
             part = right.part(office, self._backdated_to or self._today)
             if part is not None and not part.is_live and office in self._all_laws:
-                return periods.of_end(right, part, self._all_laws[office])
-        return Grounds(CLAUSE_OF.get(reason, clauses.ENTRY), office, right.kind if right else None)
+                return periods.cite_end_of_part(right, part, self._all_laws[office])
+        return Grounds(CLAUSE_BY_REASON.get(reason, clauses.ENTRY), office, right.kind if right else None)
 
     def _open_envelope(self, parsed: ParsedEntry) -> str:
         """Check office, number and date, use up the number, advance `today`. Return a reason code, or "" if valid."""
@@ -1011,7 +1027,7 @@ class Registers:
         """Index the right under its basic mark, and propagate its own state to the rights that depend on it."""
         if right.international is not None and right.international.basis_in:
             self._dependants.setdefault(right.international.basis_in, {})[right.id] = None
-        self._write([following(right, self._rights[name]) for name in self._dependants.get(right.id, ())])
+        self._write([follow_basic_mark(right, self._rights[name]) for name in self._dependants.get(right.id, ())])
 
     def _index_marks(self) -> MarkIndex:
         """Build the index of marks for the offices whose law compares marks."""
@@ -1023,7 +1039,7 @@ class Registers:
 
     def _build_index_update(
         self, parsed: ParsedEntry, position: EntryAt, receipt: Receipt, written_rights: Sequence[Right]
-    ) -> Indexed | None:
+    ) -> IndexUpdate | None:
         """Collect what an executed entry adds to the indexes. Return None if it adds nothing."""
         signer = parsed.signer
         action = parsed.action
@@ -1033,18 +1049,18 @@ class Registers:
             numbers = (digest_of((signer, written_rights[0].kind.value, action.number)),)
         elif written_rights and type(action) is Import:
             numbers = tuple(digest_of((signer, holding.kind, holding.number)) for holding in action.holdings)
-        elif type(action) is not Register and isinstance(action, RECORDED) and is_ordinal(parsed.legal_date):
+        elif type(action) is not Register and isinstance(action, RECORDED_ACTIONS) and is_ordinal(parsed.legal_date):
             asked_on = self._cap_date(parsed)
             executed_on = self._backdated_to or self._today
-            act = Act(parsed.reference, signer, parsed.entry, action, asked_on, executed_on, receipt.reason)
+            act = RecordedAct(parsed.reference, signer, parsed.entry, action, asked_on, executed_on, receipt.reason)
 
         is_void = parsed.fingerprint is not None and receipt.reason == "number-used"
         confidential_at = position if parsed.is_confidential and not is_void else None
         if numbers or act or confidential_at:
-            return Indexed(numbers, act, confidential_at)
+            return IndexUpdate(numbers, act, confidential_at)
         return None
 
-    def _update_indexes(self, parsed: ParsedEntry, update: Indexed) -> None:
+    def _update_indexes(self, parsed: ParsedEntry, update: IndexUpdate) -> None:
         for number in update.numbers:
             self._right_numbers.add(number)
         if update.act is not None:
@@ -1066,7 +1082,7 @@ class Registers:
         if receipt.reason not in _RESUBMITTED_REASONS:
             self.deposits.refuse((parsed.signer, parsed.reference))
 
-    def _append_dealing(self, act: Act) -> None:
+    def _append_dealing(self, act: RecordedAct) -> None:
         if act.owners:
             indexes = self._act_indexes.setdefault(act.action.right, [])
             if self._caches_blocks:  # other offices may share the list: see `_apply_block`
@@ -1129,7 +1145,7 @@ class Registers:
                 receipt.outcome,
                 receipt.reason,
                 self._today.toordinal(),
-                [plain(right, self._list_encoder) for right in written_rights],
+                [to_plain_values(right, self._list_encoder) for right in written_rights],
             )
         )
 

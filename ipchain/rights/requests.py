@@ -16,17 +16,17 @@ from ipchain.names import OfficeId, RightId
 from ipchain.rights import crossing, filing, routes
 from ipchain.rights.actions import Answer, Extend, License
 from ipchain.rights.crossing import Cargo, Dossier, LicenceTerms
-from ipchain.rights.dealing import license_use
+from ipchain.rights.dealing import record_licence
 from ipchain.rights.lifecycle import Event
 from ipchain.rights.register import Registers
-from ipchain.rights.right import Right, shared
+from ipchain.rights.right import Right, mark_as_shared
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import Title
 
 _NO_OFFICE: Final = OfficeId("")
 
 
-class Sent(Struct, frozen=True):
+class OutgoingRequest(Struct, frozen=True):
     """A request that leaves this ledger: the right afterwards, and the dossier for the receiver.
 
     `licence` is the action by which the licence to be recognised was first entered.
@@ -55,7 +55,7 @@ def send(
     case: RuleContext,
     registers: Registers,
     shares: Collection[str],
-) -> Sent | Refused:
+) -> OutgoingRequest | Refused:
     """Judge a `send`, which asks the office `to` to recognise a licence or to take the title.
 
     `entry` is the licence's entry, in hexadecimal. An extension is not sent this way, but with its `extend` entry.
@@ -70,22 +70,22 @@ def send(
     if not to:
         return Refused("nothing-asked")
     if cargo == "licence":
-        return _send_licence(shared(right), to, entry, case, registers)
+        return _send_licence(mark_as_shared(right), to, entry, case, registers)
 
     if right.title_place != "here":
         return Refused("title-elsewhere")
-    reason = refusal_to_leave(right, to, case)
+    reason = check_title_departure(right, to, case)
     if not reason and "interests" not in shares:
-        reason = crossing.barred(right, case)
+        reason = crossing.check_title_unencumbered(right, case)
     if reason:
         return Refused(reason)
 
-    abroad = crossing.abroad_of(shared(right))
+    abroad = crossing.get_cross_ledger_state(mark_as_shared(right))
     right = replace(right, abroad=replace(abroad, title="moving", moves=abroad.moves + 1))
-    return Sent(_add_history_note(right, case), crossing.dossier_of(right, case.today, None))
+    return OutgoingRequest(_add_history_note(right, case), crossing.build_dossier(right, case.today, None))
 
 
-def refusal_to_leave(right: Right, to: OfficeId, case: RuleContext) -> str:
+def check_title_departure(right: Right, to: OfficeId, case: RuleContext) -> str:
     """Return the reason code for which the title cannot move to the office `to`, or "" if it can.
 
     The title may leave an ended part for a live one.
@@ -96,12 +96,14 @@ def refusal_to_leave(right: Right, to: OfficeId, case: RuleContext) -> str:
     deciding_part = right.part(to, case.today) or own_part
     if not deciding_part.allows(Event.ASSIGN):
         return "life-cycle"
-    return "frozen" if crossing.is_frozen(right, case.today) else ""
+    return "frozen" if crossing.is_frozen_anywhere(right, case.today) else ""
 
 
-def _send_licence(right: Right, to: OfficeId, entry: str, case: RuleContext, registers: Registers) -> Sent | Refused:
+def _send_licence(
+    right: Right, to: OfficeId, entry: str, case: RuleContext, registers: Registers
+) -> OutgoingRequest | Refused:
     licence = next((licence for licence in right.licences if licence.entry.hex() == entry), None)
-    original_act = next((act for act in registers.acts_on(right.id) if act.entry.hex() == entry), None)
+    original_act = next((act for act in registers.list_dealings(right.id) if act.entry.hex() == entry), None)
     if licence is None or original_act is None or not isinstance(original_act.action, License):
         return Refused("entry-unknown")
     if to not in licence.territory:
@@ -109,13 +111,13 @@ def _send_licence(right: Right, to: OfficeId, entry: str, case: RuleContext, reg
 
     # The receiver judges the licence by who owned the right when it was first entered.
     tokens = tuple((number, 1, *owner) for number, owner in enumerate(original_act.owners, 1))
-    dossier = replace(crossing.dossier_of(right, case.today, crossing.terms_of(licence)), tokens=tokens)
-    return Sent(Entered(right), dossier, original_act.action)
+    dossier = replace(crossing.build_dossier(right, case.today, crossing.build_licence_terms(licence)), tokens=tokens)
+    return OutgoingRequest(Entered(right), dossier, original_act.action)
 
 
 def withdraw(right: Right, office: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
     """End a designation whose part will not be published. If the office accepted it (`taken`), it counts as live."""
-    abroad = crossing.abroad_of(right)
+    abroad = crossing.get_cross_ledger_state(right)
     updated_right = replace(
         right,
         awaiting=tuple(designation for designation in right.awaiting if designation.office != office),
@@ -130,7 +132,7 @@ def withdraw(right: Right, office: OfficeId, case: RuleContext, *, taken: bool) 
 # ---- the receiver -------------------------------------------------------------------------------
 
 
-def take(
+def judge_request(
     cargo: Cargo,
     right: Right,
     dossier: Dossier | None,
@@ -142,10 +144,10 @@ def take(
     if cargo == "extension":
         return _answer_designation(right, case, registers)
 
-    title = crossing.title_of(dossier.tokens) if dossier else None
-    if dossier is None or title is None or not crossing.is_readable(dossier):
+    title = crossing.parse_title(dossier.tokens) if dossier else None
+    if dossier is None or title is None or not crossing.is_valid_dossier(dossier):
         return RequestDecision(Refused("unreadable"))
-    abroad = crossing.abroad_of(right)
+    abroad = crossing.get_cross_ledger_state(right)
     if dossier.filing != abroad.filing:
         return RequestDecision(Refused("right-exists"))
     if cargo == "licence":
@@ -155,7 +157,7 @@ def take(
 
     if abroad.title == "here" or dossier.moves <= abroad.moves:
         return RequestDecision(Refused("right-exists"))
-    decision = arrive(right, case, registers)
+    decision = judge_title_arrival(right, case, registers)
     if isinstance(decision.ruling, Refused) or decision.ruling.reason:
         return decision
 
@@ -166,12 +168,12 @@ def take(
     return RequestDecision(Entered(updated_right), decision.act)
 
 
-def arrive(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
+def judge_title_arrival(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
     """Judge whether this office can take the title, and open its part if it has none."""
     part = right.part(case.office, case.today)
     if part is not None and not part.allows(Event.ASSIGN):
         return RequestDecision(Refused("life-cycle"))
-    if crossing.is_frozen(right, case.today):
+    if crossing.is_frozen_anywhere(right, case.today):
         return RequestDecision(Refused("frozen"))
     if part is not None:
         return RequestDecision(_add_history_note(right, case))
@@ -189,7 +191,7 @@ def arrive(right: Right, case: RuleContext, registers: Registers) -> RequestDeci
 
 def _answer_designation(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
     """Enter the answer that this office's law requires to its designation."""
-    act = registers.answer_to(case.office, right)
+    act = registers.build_answer(case.office, right)
     ruling = filing.answer(act, case, right)
     if isinstance(ruling, Refused):
         return RequestDecision(ruling)
@@ -202,19 +204,19 @@ def recognise(
 ) -> RequestDecision:
     """Judge another ledger's licence for this office's territory. `owners` are those at its `original` entry."""
     today = case.today.toordinal()
-    abroad = crossing.abroad_of(right)
+    abroad = crossing.get_cross_ledger_state(right)
     act = replace(
-        crossing.licence_asked(right.id, terms, case.office, case.today),
+        crossing.build_licence_request(right.id, terms, case.office, case.today),
         signed_on=original.signed_on or (terms.begins if terms.begins < today else 0),
         consent=original.consent,
         knew_of=original.knew_of,
     )
-    if reason := crossing.refusal_to_recognise(terms, case, right):
+    if reason := crossing.check_licence_recognition(terms, case, right):
         return RequestDecision(Refused(reason), None if reason == "already-recognised" else act)
 
     part = right.part(case.office, case.today)
     assert part is not None, right.id
-    ruling = license_use(act, case, replace(right, title=owners), part)
+    ruling = record_licence(act, case, replace(right, title=owners), part)
     if isinstance(ruling, Refused):
         return RequestDecision(ruling, act)
 

@@ -15,13 +15,13 @@ from msgspec.structs import replace
 from ipchain.names import PartyId
 from ipchain.rights import clauses, periods
 from ipchain.rights.calendar import LAST_DAY, day_before
-from ipchain.rights.duties import CURRENCY, Schedule, followed, next_due
+from ipchain.rights.duties import CURRENCY, Schedule, find_next_instalment, find_tracked_duty
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import RENEWAL_FEE, ROYALTY, MissingFact, Payment
 from ipchain.rights.legal_profile import NOT_OFFERED
 from ipchain.rights.lifecycle import Event, State
-from ipchain.rights.parts import RegisterPart, moved, renewed, with_term_from
-from ipchain.rights.priority import first_classes
+from ipchain.rights.parts import RegisterPart, apply_event, renew_term, start_first_term
+from ipchain.rights.priority import find_first_filed_classes
 from ipchain.rights.right import Basis, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
@@ -35,15 +35,15 @@ def restore(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
 
     missed_dates = _find_missed_dates(case, right, part)
     if missed_dates is None or not part.allows(Event.RESTORE):
-        return Refused("nothing-to-restore", periods.of_end(right, part, case.law))
+        return Refused("nothing-to-restore", periods.cite_end_of_part(right, part, case.law))
     if part.shares_term:
         return Refused("renewed-centrally")
-    period = periods.to_restore(right.kind, missed_dates, case.law)
-    if refusal := _refusal(period, case.today):
+    period = periods.find_restoration_period(right.kind, missed_dates, case.law)
+    if refusal := _check_time_limit(period, case.today):
         return refusal
-    restored_part = _restored(case, right, part)
+    restored_part = _reinstate_part(case, right, part)
     if restored_part.ends_on is not None and restored_part.ends_on <= case.today:
-        return Refused("nothing-to-restore", periods.of_longest_term(right.kind, restored_part, case.law))
+        return Refused("nothing-to-restore", periods.cite_longest_term(right.kind, restored_part, case.law))
 
     # Challenges that lapsed with the part do not revive with it.
     challenges = []
@@ -64,10 +64,10 @@ def _find_missed_dates(case: RuleContext, right: Right, part: RegisterPart) -> M
     """
     cause = right.end(part).cause
     if cause is clauses.LAPSE and part.lapse:
-        duty = followed(right, part.office, part.lapse.duty)
+        duty = find_tracked_duty(right, part.office, part.lapse.duty)
         if duty is None:
             return None
-        instalment = next_due(duty, Schedule(duty.name, right, replace(part, lapse=None), case.law))
+        instalment = find_next_instalment(duty, Schedule(duty.name, right, replace(part, lapse=None), case.law))
         if instalment is None:
             return None
         return {"due": instalment.due_on, "anniversary": instalment.anniversary, "last-day": instalment.last_day}
@@ -81,15 +81,15 @@ def _find_missed_dates(case: RuleContext, right: Right, part: RegisterPart) -> M
     return {"due": due_on, "anniversary": due_on, "last-day": day_before(part.grace_until or part.expires_on)}
 
 
-def _restored(case: RuleContext, right: Right, part: RegisterPart) -> RegisterPart:
+def _reinstate_part(case: RuleContext, right: Right, part: RegisterPart) -> RegisterPart:
     """Put the part back in force, and renew it for each term that has run out meanwhile."""
     law = case.law.kinds[right.kind]
     if part.term_from is None:  # it was imported after its end, or filed under an older edition
-        part = replace(part, ends_on=part.ends_on or with_term_from(part, law, part.filed_on).ends_on)
+        part = replace(part, ends_on=part.ends_on or start_first_term(part, law, part.filed_on).ends_on)
 
-    part = moved(replace(part, lapse=None), law, Event.RESTORE, case.today)
+    part = apply_event(replace(part, lapse=None), law, Event.RESTORE, case.today)
     while law.renewable and part.expires_on and part.expires_on <= case.today < (part.ends_on or LAST_DAY):
-        part = renewed(part, law)
+        part = renew_term(part, law)
     if part.state is State.PUBLISHED and part.opposable_until is not None:
         part = replace(part, opposable_until=max(part.opposable_until, case.today))
     return part
@@ -101,7 +101,7 @@ def _pay_arrears(case: RuleContext, right: Right, part: RegisterPart) -> Iterato
         if duty.office != part.office or duty.name in {RENEWAL_FEE, ROYALTY}:
             continue
         schedule = Schedule(duty.name, right, part, case.law)
-        for instalment in schedule.unpaid(max(duty.since, part.stays[0].since)):
+        for instalment in schedule.list_unpaid(max(duty.since, part.stays[0].since)):
             if instalment.due_on >= case.today:
                 break
             yield Payment(
@@ -128,27 +128,27 @@ def _restore_priority(case: RuleContext, right: Right) -> Ruling:
     earlier_right = case.ledger.right(basis.right)
     if earlier_right is None:
         return Refused("nothing-to-restore")
-    priority_period = periods.to_claim_priority(earlier_right.kind, earlier_right.filed_on, right.kind, case.law)
+    priority_period = periods.find_priority_period(earlier_right.kind, earlier_right.filed_on, right.kind, case.law)
     if priority_period is None:
         return Refused("nothing-to-restore")
 
-    filing_period = periods.to_restore_priority(priority_period, "priority", case.law)
-    request_period = periods.to_restore_priority(priority_period, "priority_request", case.law)
+    filing_period = periods.find_priority_restoration_period(priority_period, "priority", case.law)
+    request_period = periods.find_priority_restoration_period(priority_period, "priority_request", case.law)
     if not request_period.stated:
         request_period = filing_period
-    filing_refusal = _refusal(filing_period, right.filed_on)
-    if refusal := filing_refusal or _refusal(request_period, case.today):
+    filing_refusal = _check_time_limit(filing_period, right.filed_on)
+    if refusal := filing_refusal or _check_time_limit(request_period, case.today):
         return refusal
 
     common_classes = tuple(
         nice_class for nice_class in right.scope if not earlier_right.scope or nice_class in earlier_right.scope
     )
-    priority_classes = first_classes(earlier_right, common_classes, case) or ()
+    priority_classes = find_first_filed_classes(earlier_right, common_classes, case) or ()
     restored_basis = Basis("priority", earlier_right.id, earlier_right.filed_on, priority_classes)
     return _enter_restoration(replace(right, priority_of=earlier_right.id, basis=restored_basis), filing_period, case)
 
 
-def _refusal(period: Grounds, day: date) -> Refused | None:
+def _check_time_limit(period: Grounds, day: date) -> Refused | None:
     """Refuse if the office offers no restoration, or if the period is over on this day."""
     if any(fact.value == NOT_OFFERED for fact in period.stated):
         return Refused("restoration-not-offered", period)

@@ -20,10 +20,9 @@ from ipchain.rights.growing_lists import GrowingLists
 from ipchain.rights.items import Challenge, Interest, Items
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, End
 from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.licences import Licence, ancestors, goods_overlap
+from ipchain.rights.licences import Licence, find_ancestor_licences, goods_overlap
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.parts import RegisterPart, Stay, as_of, entering, rewound
-from ipchain.rights.right_view import view_of as view_of  # noqa: PLC0414 - moved
+from ipchain.rights.parts import RegisterPart, Stay, advance_part, enter_state, rewind_part
 from ipchain.rights.title import Title, Token
 from ipchain.rights.view import EntryAt, TitlePlace
 
@@ -88,7 +87,7 @@ class International(Struct, frozen=True, array_like=True):
     lost: tuple[int, ...] = ()
 
 
-class Goods(Struct, frozen=True, array_like=True):
+class GoodsBatch(Struct, frozen=True, array_like=True):
     """A batch of certified goods, its holder, and the entry that records the handover."""
 
     name: str
@@ -106,7 +105,7 @@ class Correction(Struct, frozen=True, array_like=True):
     grounds: str
 
 
-class Abroad(Struct, frozen=True, array_like=True):
+class CrossLedgerState(Struct, frozen=True, array_like=True):
     """What a ledger knows about a right that also exists on other ledgers.
 
     `filing` is the entry that filed the right, and identifies it on every ledger. `title` says where the title is, and
@@ -163,11 +162,11 @@ class Right(Struct, frozen=True, gc=False):
     corrections: tuple[Correction, ...] = ()
     divided_from: RightId = _NO_RIGHT
     unrecorded_at: tuple[OfficeId, ...] = ()
-    abroad: Abroad | None = None
+    abroad: CrossLedgerState | None = None
     basis: Basis | None = None
     international: International | None = None
     tacit: tuple[RegisterPart, ...] = ()
-    goods: tuple[Goods, ...] = ()
+    goods: tuple[GoodsBatch, ...] = ()
     items: Items = NO_ITEMS
 
     @property
@@ -190,13 +189,13 @@ class Right(Struct, frozen=True, gc=False):
         parts = self._list_parts_with_tacit(on) if self.tacit else self.parts
         for part in parts:
             if part.office == office:
-                return self._follow_international(part, on) if part.route else as_of(part, on)
+                return self._follow_international(part, on) if part.route else advance_part(part, on)
         return None
 
     def parts_on(self, on: date) -> tuple[RegisterPart, ...]:
         """Return all parts as of the date."""
         parts = self._list_parts_with_tacit(on)
-        return tuple(self._follow_international(part, on) if part.route else as_of(part, on) for part in parts)
+        return tuple(self._follow_international(part, on) if part.route else advance_part(part, on) for part in parts)
 
     def live_parts(self, on: date) -> tuple[RegisterPart, ...]:
         """Return the parts that are pending or protected on the date."""
@@ -206,7 +205,7 @@ class Right(Struct, frozen=True, gc=False):
         """Return whether the office has let its refusal period pass without answering its designation."""
         return any(part.office == office and part.stays[0].since <= on for part in self.tacit)
 
-    def renunciation(self) -> Stay | None:
+    def find_renunciation(self) -> Stay | None:
         """Find a surrender at WIPO, by which the holder gives up the international registration itself."""
         for part in self.parts:
             if part.office == INTERNATIONAL_BUREAU and part.route and part.state is State.SURRENDERED:
@@ -219,7 +218,7 @@ class Right(Struct, frozen=True, gc=False):
         It depends on the basic mark for five years, and beyond them if what ends that mark began within them (Madrid
         Protocol Art. 6(3)). Return None if it has not ended in either way by this date.
         """
-        end = self.renunciation()
+        end = self.find_renunciation()
         if end is None and self.international is not None:
             end = self._find_end_with_basic_mark(self.international, on)
         if end is None or end.since > on:
@@ -231,7 +230,7 @@ class Right(Struct, frozen=True, gc=False):
         if stored_part is None:  # another right has the basic mark, or there is none
             return international.fall
 
-        basic_part = as_of(stored_part, on)
+        basic_part = advance_part(stored_part, on)
         was_declined = len(basic_part.stays) == 1
         if basic_part.is_live or was_declined:
             return None
@@ -294,9 +293,9 @@ class Right(Struct, frozen=True, gc=False):
         """Return a designated part as of the date, with the term and any end of its international registration."""
         international = self.international
         if international is None or part.route != international.route:
-            return as_of(part, on)
+            return advance_part(part, on)
 
-        part = rewound(part)
+        part = rewind_part(part)
         if part.shares_term and part.ends_on is not None and part.ends_on <= international.expires_on:
             part = replace(part, expires_on=part.ends_on, grace_until=None)
         elif part.shares_term:
@@ -304,10 +303,10 @@ class Right(Struct, frozen=True, gc=False):
 
         cessation = self.fall(on)
         if cessation is not None:
-            part_at_cessation = as_of(part, cessation.since)
+            part_at_cessation = advance_part(part, cessation.since)
             if part_at_cessation.is_live:
-                return entering(part_at_cessation, cessation.state, cessation.since)
-        return as_of(part, on)
+                return enter_state(part_at_cessation, cessation.state, cessation.since)
+        return advance_part(part, on)
 
     def classes_in(self, part: RegisterPart) -> tuple[int, ...]:
         """Return the Nice classes that a part still has. A designation also loses those that its basic mark loses."""
@@ -330,7 +329,7 @@ class Right(Struct, frozen=True, gc=False):
         losses = (loss for part in self.parts if part.office == international.basis for loss in part.struck)
         return tuple(nice_class for nice_class, began_on in losses if began_on < independent_from)
 
-    def end_at(self, office: OfficeId, on: date, goods: tuple[int, ...] = ()) -> End | None:
+    def find_end_at(self, office: OfficeId, on: date, goods: tuple[int, ...] = ()) -> End | None:
         """Find when the part at this office ended, or lost the last of these goods.
 
         Return None if there is no part, or if it is still live for some of the goods.
@@ -387,7 +386,7 @@ class Right(Struct, frozen=True, gc=False):
         if self.international and part.route == self.international.route:
             cessation = self.fall(end.since)
             if cessation is not None and cessation.since == end.since:
-                return clauses.SURRENDER if self.renunciation() else clauses.DEPENDENCY
+                return clauses.SURRENDER if self.find_renunciation() else clauses.DEPENDENCY
         if part.is_revoked:
             return clauses.REVOCATION
         if part.has_lapsed:
@@ -452,7 +451,7 @@ class Right(Struct, frozen=True, gc=False):
         ]
         return min(at_latest, max(decision_dates or start_dates, default=at_latest))
 
-    def end_of(self, licence: Licence, office: OfficeId, on: date) -> End | None:
+    def find_licence_end(self, licence: Licence, office: OfficeId, on: date) -> End | None:
         """Find a licence's earliest end at this office: by its own term, with a head licence, or with the right.
 
         Return None if it has not ended by this date.
@@ -463,21 +462,21 @@ class Right(Struct, frozen=True, gc=False):
 
         if licence.parent:
             licences_by_number = {recorded.number: recorded for recorded in self.licences}
-            for number in ancestors(licence, licences_by_number):
+            for number in find_ancestor_licences(licence, licences_by_number):
                 head_licence = licences_by_number.get(number)
                 if head_licence is not None and head_licence.until is not None and head_licence.until <= on:
                     ends.append(End("ended-with-parent", head_licence.until))
 
-        if end_of_right := self.end_at(office, on, licence.goods):
+        if end_of_right := self.find_end_at(office, on, licence.goods):
             ends.append(end_of_right)
         return min(ends, key=lambda end: end.day, default=None)
 
     def is_in_force(self, licence: Licence, on: date) -> bool:
         """Return whether a licence has begun, and still runs at some office of its territory."""
         offices = (office for office in licence.territory if office in self.offices_abroad or self.part(office, on))
-        return licence.begins <= on and any(self.end_of(licence, office, on) is None for office in offices)
+        return licence.begins <= on and any(self.find_licence_end(licence, office, on) is None for office in offices)
 
-    def standing_interests(self, on: date) -> tuple[Interest, ...]:
+    def list_active_interests(self, on: date) -> tuple[Interest, ...]:
         """List the undischarged pledges, seizures and insolvencies that affect a live part and class on the date."""
         if not self.items.interests:
             return ()
@@ -494,7 +493,7 @@ class Right(Struct, frozen=True, gc=False):
             interests.append(interest)
         return tuple(interests)
 
-    def batch(self, name: str) -> Goods | None:
+    def batch(self, name: str) -> GoodsBatch | None:
         """Return the latest handover of the batch of goods with this name, if any."""
         return next((batch for batch in reversed(self.goods) if batch.name == name), None)
 
@@ -532,7 +531,7 @@ class Right(Struct, frozen=True, gc=False):
 
     def before(self, day: date) -> "Right":
         """Return the right without the changes that time alone made to its stored parts after this day."""
-        return replace(self, parts=tuple(rewound(part, day) for part in self.parts))
+        return replace(self, parts=tuple(rewind_part(part, day) for part in self.parts))
 
     def entered(self, at: EntryAt) -> "Right":
         """Return the right with this entry appended to its history."""
@@ -549,15 +548,15 @@ def _is_challenge_to(challenge: Challenge, part: RegisterPart) -> bool:
     return challenge.asked_on >= part.filed_on and (is_decided_later or has_caused_loss)
 
 
-def shared(right: Right) -> Right:
+def mark_as_shared(right: Right) -> Right:
     """Mark the right as one whose record is published to other ledgers from now on."""
-    abroad = right.abroad or Abroad(right.history[0].entry)
+    abroad = right.abroad or CrossLedgerState(right.history[0].entry)
     if abroad.is_whole:
         return right
     return replace(right, abroad=replace(abroad, is_whole=True))
 
 
-def licensees_of(right: Right, on: date) -> tuple[PartyId, ...]:
+def list_licensees(right: Right, on: date) -> tuple[PartyId, ...]:
     """List the parties with a licence in force, in order of recordal."""
     return tuple(dict.fromkeys(licence.licensee for licence in right.licences if right.is_in_force(licence, on)))
 
@@ -565,14 +564,14 @@ def licensees_of(right: Right, on: date) -> tuple[PartyId, ...]:
 # ---- the values that the state root covers ------------------------------------------------------
 
 
-def plain(right: Right, lists: GrowingLists | None = None) -> PlainValue:
+def to_plain_values(right: Right, lists: GrowingLists | None = None) -> PlainValue:
     """Flatten all that later rulings on the right depend on into plain values, in a fixed order, for the state root.
 
     `lists` caches the encoding of long lists.
     """
     lists = lists or GrowingLists()
     designations = tuple(map(_flatten_designation, right.awaiting)) if right.awaiting else ()
-    licences = lists.plain((right.id, "licences"), right.licences, _plain_licence) if right.licences else ()
+    licences = lists.plain((right.id, "licences"), right.licences, _flatten_licence) if right.licences else ()
     corrections = (
         lists.plain((right.id, "corrections"), right.corrections, _flatten_correction) if right.corrections else ()
     )
@@ -658,7 +657,7 @@ def _flatten_part(part: RegisterPart) -> PlainValue:
     return values
 
 
-def _plain_licence(licence: Licence) -> PlainValue:
+def _flatten_licence(licence: Licence) -> PlainValue:
     return (
         licence.number,
         licence.office,

@@ -9,18 +9,18 @@ from msgspec.structs import replace
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.law import OfficeLaw
-from ipchain.rights.licences import Licence, with_ends
+from ipchain.rights.licences import Licence, clip_sublicences
 from ipchain.rights.view import LicenceView, RightView
 
 if TYPE_CHECKING:
     from ipchain.rights.right import Right
 
 
-def view_of(right: "Right", on: date, laws: Mapping[OfficeId, OfficeLaw]) -> RightView:
+def build_right_view(right: "Right", on: date, laws: Mapping[OfficeId, OfficeLaw]) -> RightView:
     """Return the right as users see it on a legal date."""
     parts = right.parts_on(on)
     licences = tuple(
-        _build_licence_view(licence, right, on, laws[licence.office]) for licence in with_ends(right.licences)
+        _build_licence_view(licence, right, on, laws[licence.office]) for licence in clip_sublicences(right.licences)
     )
 
     # A pending challenge has lapsed once its office has no part left that a decision could affect.

@@ -33,17 +33,17 @@ from ipchain.rights.parts import (
     ADVERTISE,
     RegisterPart,
     Stay,
-    first_day_to_renew,
-    grace_end,
-    new_office_record,
-    next_expiry,
-    protected_state,
-    with_term_from,
+    compute_first_renewal_day,
+    compute_grace_end,
+    compute_next_expiry,
+    get_protected_state,
+    open_part,
+    start_first_term,
 )
 from ipchain.rights.priority import priority_date
 from ipchain.rights.right import Basis, Designation, International, Right
 from ipchain.rights.ruling import Refused, RuleContext
-from ipchain.rights.split_by_offices import following
+from ipchain.rights.split_by_offices import follow_basic_mark
 from ipchain.rights.transformation import judge_transformation
 
 
@@ -86,7 +86,7 @@ _INTERNATIONAL_GRACE: Final = Term(months=6)
 # ---- filings ------------------------------------------------------------------------------------
 
 
-def basis_of(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Grounds | None] | Refused:
+def find_basis(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Grounds | None] | Refused:
     """Judge a filing's claim to an earlier right, and return its basis with the period for the claim.
 
     A failed priority claim loses only the priority, whereas a failed transformation has the whole filing refused.
@@ -97,7 +97,7 @@ def basis_of(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Groun
     if earlier_right is None:
         return Refused("basis-unknown" if act.transforms else "priority-unknown")
     if not act.transforms:
-        return priority.claimed(act, kind, earlier_right, case)
+        return priority.judge_priority_claim(act, kind, earlier_right, case)
 
     time_limit = ROUTES["transformation"].open_for.get((earlier_right.kind, kind))
     if time_limit is None:
@@ -121,14 +121,14 @@ def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
                 return Refused("route-not-offered", law.grounds(clauses.ROUTES, right.kind, f"{route}.member"))
 
     owners = {token.owner for token in right.title.tokens}
-    if refusal := refusal_of_holder(route, right.kind, owners, act.homes, case.law):
+    if refusal := check_entitlement(route, right.kind, owners, act.homes, case.law):
         if requested_route or INTERNATIONAL_BUREAU in act.to:
             return refusal
         requested_route = DIRECT  # an owner who may not use the default route can still file directly
-    if INTERNATIONAL_BUREAU in act.to and right.renunciation():
+    if INTERNATIONAL_BUREAU in act.to and right.find_renunciation():
         return Refused("route-closed", case.law.grounds(clauses.SURRENDER, right.kind))
 
-    routes_by_office = {office: route_to(case.laws[office], right.kind, requested_route) for office in act.to}
+    routes_by_office = {office: choose_route_to(case.laws[office], right.kind, requested_route) for office in act.to}
     designations = []
     entry_periods = []
     for office, office_route in routes_by_office.items():
@@ -140,7 +140,7 @@ def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
             awaits=tuple(verb for awaited_office, verb in act.awaits if awaited_office == office),
         )
         designations.append(designation)
-        if entry_period := to_enter(right, designation, case.laws[office]):
+        if entry_period := find_entry_period(right, designation, case.laws[office]):
             entry_periods.append(entry_period)
 
     all_have_time_limits = len(entry_periods) == len(designations)
@@ -160,7 +160,7 @@ def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
     tacit_parts = []
     for designation in designations:
         law = case.laws[designation.office]
-        if designation.route and not law.refusal_of(right.kind):
+        if designation.route and not law.check_kind(right.kind):
             tacit_parts.append(_build_tacit_part(right, designation, law))
     return replace(right, tacit=(*right.tacit, *tacit_parts))
 
@@ -171,10 +171,10 @@ def _priority_of_designation(right: Right, route: str, act: Extend, case: RuleCo
         return None
     if ROUTES[route].rank:
         return priority_date(right)
-    return priority.of_designation(right, case) if act.claims_priority else None
+    return priority.find_designation_priority(right, case) if act.claims_priority else None
 
 
-def refusal_of_holder(
+def check_entitlement(
     route: str, kind: Kind, parties: Collection[PartyId], homes: Homes, law: OfficeLaw
 ) -> Refused | None:
     """Refuse parties whose home is outside the treaty, since they cannot hold an international registration."""
@@ -185,7 +185,7 @@ def refusal_of_holder(
     return None
 
 
-def route_from(origin: OfficeLaw, requested_route: str) -> str:
+def choose_route_from(origin: OfficeLaw, requested_route: str) -> str:
     """Return the route that an extension from this office requests: `DIRECT`, a treaty's, or empty for the default.
 
     An office whose treaties are unknown has no default route.
@@ -195,7 +195,7 @@ def route_from(origin: OfficeLaw, requested_route: str) -> str:
     return DIRECT
 
 
-def route_to(law: OfficeLaw, kind: Kind, requested_route: str) -> str:
+def choose_route_to(law: OfficeLaw, kind: Kind, requested_route: str) -> str:
     """Return the route by which an extension reaches this office, or an empty string if it does so directly.
 
     An office outside the Madrid or Hague system is reached directly, and so is one whose law is unknown. An office
@@ -209,7 +209,7 @@ def route_to(law: OfficeLaw, kind: Kind, requested_route: str) -> str:
     return route
 
 
-def to_enter(right: Right, designation: Designation, law: OfficeLaw) -> Grounds | None:
+def find_entry_period(right: Right, designation: Designation, law: OfficeLaw) -> Grounds | None:
     """Return the period for entering the national phase at this office, or None if the route has no time limit."""
     if not designation.route:
         return None
@@ -223,10 +223,10 @@ def to_enter(right: Right, designation: Designation, law: OfficeLaw) -> Grounds 
     return law.period(clauses.NATIONAL_PHASE, right.kind, priority_date(right), time_limit, path)
 
 
-def designated_part(right: Right, designation: Designation, law: OfficeLaw, today: date) -> RegisterPart:
+def open_designated_part(right: Right, designation: Designation, law: OfficeLaw, today: date) -> RegisterPart:
     """Build the part that an office opens when it accepts a designation and publishes it today."""
     kind_law = law.kinds[right.kind]
-    part = new_office_record(law.office, kind_law, "", designation.asked_on, today)
+    part = open_part(law.office, kind_law, "", designation.asked_on, today)
     if not designation.route:
         return part
 
@@ -235,17 +235,17 @@ def designated_part(right: Right, designation: Designation, law: OfficeLaw, toda
         if law.has(clauses.TRANSITIONAL_LAW):
             part = replace(part, international_filing=right.filed_on)
         if kind_law.term_from is TermStart.FILING:
-            return with_term_from(part, kind_law, right.filed_on)
+            return start_first_term(part, kind_law, right.filed_on)
 
     international = right.international
     if international is None:
         return part
     if kind_law.renewable:
-        part = replace(with_term_from(part, kind_law, international.term_from), shares_term=True)
-    return within_time_to_refuse(part, right.kind, law)
+        part = replace(start_first_term(part, kind_law, international.term_from), shares_term=True)
+    return limit_opposition_to_refusal_period(part, right.kind, law)
 
 
-def within_time_to_refuse(part: RegisterPart, kind: Kind, law: OfficeLaw) -> RegisterPart:
+def limit_opposition_to_refusal_period(part: RegisterPart, kind: Kind, law: OfficeLaw) -> RegisterPart:
     """End a designation's opposition period with the refusal period at the latest.
 
     A later opposition can lead to a refusal only at an office that has declared so.
@@ -263,12 +263,12 @@ def within_time_to_refuse(part: RegisterPart, kind: Kind, law: OfficeLaw) -> Reg
 def _build_tacit_part(right: Right, designation: Designation, law: OfficeLaw) -> RegisterPart:
     """Build the protected part that a designated office gets if it does not refuse in time."""
     protected_from = _find_end_of_refusal_period(designation, law)
-    part = designated_part(right, designation, law, protected_from)
-    state = protected_state(part.cycle)
+    part = open_designated_part(right, designation, law, protected_from)
+    state = get_protected_state(part.cycle)
     return replace(part, state=state, stays=(Stay(state, protected_from),), opposable_until=protected_from)
 
 
-def to_refuse(designation: Designation, law: OfficeLaw, kind: Kind | None = None) -> Grounds | None:
+def find_refusal_period(designation: Designation, law: OfficeLaw, kind: Kind | None = None) -> Grounds | None:
     """Return the period in which the office can refuse a designation, or None if the route sets none.
 
     An office whose period is unknown gets the longest that the treaty allows.
@@ -281,15 +281,15 @@ def to_refuse(designation: Designation, law: OfficeLaw, kind: Kind | None = None
     return law.period(clauses.TIME_TO_REFUSE, kind, designation.asked_on, length, path)
 
 
-def last_day_to_refuse(designation: Designation, law: OfficeLaw) -> date | None:
+def find_last_day_to_refuse(designation: Designation, law: OfficeLaw) -> date | None:
     """Return the last day on which the office can refuse a designation, or None if there is no limit."""
-    period = to_refuse(designation, law)
+    period = find_refusal_period(designation, law)
     return period.last_day if period else None
 
 
 def _find_end_of_refusal_period(designation: Designation, law: OfficeLaw) -> date:
     """Find the first day on which a refusal is too late."""
-    return day_after(last_day_to_refuse(designation, law) or LAST_DAY)
+    return day_after(find_last_day_to_refuse(designation, law) or LAST_DAY)
 
 
 # ---- the international registration -------------------------------------------------------------
@@ -318,7 +318,7 @@ def _register_internationally(right: Right, route: str, case: RuleContext) -> In
     has_national_term_ended = paid_until is not None and paid_until <= case.today
     expires_on = law.term_over(term_from, law.term)
     while expires_on < LAST_DAY:
-        next_expires_on = next_expiry(law, expires_on, term_from)
+        next_expires_on = compute_next_expiry(law, expires_on, term_from)
         is_nearest = paid_until is None or paid_until - expires_on < next_expires_on - paid_until
         if is_nearest and (expires_on > case.today or has_national_term_ended):
             break
@@ -329,11 +329,11 @@ def _register_internationally(right: Right, route: str, case: RuleContext) -> In
     # A registration that was filed at WIPO is itself the basis of its designations.
     has_basis = dependency or right.origin == INTERNATIONAL_BUREAU or not case.law.has(clauses.NO_BASIC_DESIGN)
     basic_office = right.origin if has_basis else OfficeId("")
-    grace_until = grace_end(law, expires_on, None)
+    grace_until = compute_grace_end(law, expires_on, None)
     return International(route, keeper, basic_office, independent_from, term_from, expires_on, grace_until)
 
 
-def resting_on(right: Right, basic_mark: RightId, office: OfficeId, case: RuleContext) -> Right:
+def link_to_basic_mark(right: Right, basic_mark: RightId, office: OfficeId, case: RuleContext) -> Right:
     """Make an imported right a Madrid designation that depends on `basic_mark` at `office`.
 
     Its filing date is that of its international registration, and it is renewed at the importing office.
@@ -354,10 +354,12 @@ def resting_on(right: Right, basic_mark: RightId, office: OfficeId, case: RuleCo
     right = replace(right, parts=(replace(part, route="madrid"),), international=international)
 
     basic_right = case.ledger.right(basic_mark)
-    return right if basic_right is None else following(basic_right, right)
+    return right if basic_right is None else follow_basic_mark(basic_right, right)
 
 
-def renewed(right: Right, case: RuleContext, *, with_own_part: bool = False) -> Right | Refused:
+def renew_international_registration(
+    right: Right, case: RuleContext, *, with_own_part: bool = False
+) -> Right | Refused:
     """Renew the international registration, and with it all its designations, for one term.
 
     `with_own_part` means that the renewing office's own part is renewed too. The registration is then renewed even if
@@ -375,15 +377,15 @@ def renewed(right: Right, case: RuleContext, *, with_own_part: bool = False) -> 
     )
     if are_all_at_longest_term and not (with_own_part and case.law.has(clauses.JOINT_RENEWAL)):
         last_part = max(designated_parts, key=attrgetter("ends_on"))
-        grounds = periods.of_longest_term(right.kind, last_part, case.laws[last_part.office])
+        grounds = periods.cite_longest_term(right.kind, last_part, case.laws[last_part.office])
         return Refused("longest-term-reached", grounds)
 
-    first_day = first_day_to_renew(law, international.expires_on)
+    first_day = compute_first_renewal_day(law, international.expires_on)
     if case.today < first_day:
-        return Refused("too-early", periods.to_renew_from(right.kind, first_day, case.law))
+        return Refused("too-early", periods.cite_renewal_opening(right.kind, first_day, case.law))
 
-    expires_on = next_expiry(law, international.expires_on, international.term_from)
-    grace_until = grace_end(law, expires_on, None)
+    expires_on = compute_next_expiry(law, international.expires_on, international.term_from)
+    grace_until = compute_grace_end(law, expires_on, None)
     return replace(right, international=replace(international, expires_on=expires_on, grace_until=grace_until))
 
 
@@ -392,7 +394,7 @@ def _find_end_grounds(international: International, right: Right, case: RuleCont
     over_on = international.grace_until or international.expires_on
     cessation = right.fall(case.today)
     if cessation is not None and cessation.since < over_on:
-        cause = clauses.SURRENDER if right.renunciation() else clauses.DEPENDENCY
+        cause = clauses.SURRENDER if right.find_renunciation() else clauses.DEPENDENCY
         return case.law.grounds(cause, right.kind, last_day=day_before(cessation.since))
 
     period = case.law.grounds(clauses.INTERNATIONAL_TERM, right.kind, last_day=day_before(over_on))

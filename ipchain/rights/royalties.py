@@ -19,11 +19,11 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId
 from ipchain.rights.actions import RoyaltyTerms
-from ipchain.rights.calendar import LAST_DAY, add_term, is_term, sum_of_terms
+from ipchain.rights.calendar import LAST_DAY, add_term, combine_terms, is_term
 from ipchain.rights.items import LARGEST_AMOUNT, ROYALTY, Duty, MissingFact, Royalty
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import LegalProfile, Term, path_for
-from ipchain.rights.licences import Licence, goods_overlap, with_ends
+from ipchain.rights.legal_profile import LegalProfile, Term, resolve_fact_path
+from ipchain.rights.licences import Licence, clip_sublicences, goods_overlap
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
@@ -31,7 +31,7 @@ SHARED: Final = "registers.KIND.royalties.shared"
 AFTER_END: Final = "registers.KIND.royalties.after_end"
 
 
-class Balance(Struct, frozen=True):
+class RoyaltyBalance(Struct, frozen=True):
     """The account of a royalty on one day.
 
     `charged` is all that has fallen due, and `earned` the part of it for the time in which the right was live.
@@ -53,7 +53,7 @@ class Balance(Struct, frozen=True):
         return max(self.charged - self.paid, 0)
 
 
-def with_royalty(terms: RoyaltyTerms, case: RuleContext, right: Right) -> Ruling:
+def record_royalty(terms: RoyaltyTerms, case: RuleContext, right: Right) -> Ruling:
     """Record the royalty of the right's newest licence, as far as the law of its territory allows it."""
     if not 0 < terms.amount <= LARGEST_AMOUNT or not terms.currency:
         return Refused("amount-impossible")
@@ -71,7 +71,7 @@ def with_royalty(terms: RoyaltyTerms, case: RuleContext, right: Right) -> Ruling
         if False not in values.values():
             for office, value in values.items():
                 if value is None:
-                    missing_facts.append(MissingFact(office, case.reference, path_for(path, right.kind)))
+                    missing_facts.append(MissingFact(office, case.reference, resolve_fact_path(path, right.kind)))
         return all(values.values())
 
     owners = right.title.owners()
@@ -87,7 +87,7 @@ def with_royalty(terms: RoyaltyTerms, case: RuleContext, right: Right) -> Ruling
     return Entered(right.with_items(duties=(*items.duties, duty), missing_facts=(*items.missing_facts, *missing_facts)))
 
 
-def balance(duty: Duty, right: Right, on: date, law: LegalProfile) -> Balance | None:
+def compute_royalty_balance(duty: Duty, right: Right, on: date, law: LegalProfile) -> RoyaltyBalance | None:
     """Compute the account of a royalty on a day.
 
     Return None if the duty is no royalty, or if an assignment has split off the licence's goods or offices.
@@ -113,12 +113,12 @@ def balance(duty: Duty, right: Right, on: date, law: LegalProfile) -> Balance | 
     charged = _compute_accrued(stops_on, duty.since, royalty) if has_stopped else full_periods * royalty.amount
     earned = min(charged, _compute_accrued(right_ended_on, duty.since, royalty)) if right_ended_on else charged
     if has_stopped:
-        return Balance(licence, charged, earned, paid, None, stops_on, right_ended_on)
+        return RoyaltyBalance(licence, charged, earned, paid, None, stops_on, right_ended_on)
     next_due = min(_add_periods(full_periods + 1, duty.since, royalty), stops_on)
-    return Balance(licence, charged, earned, paid, next_due, None, right_ended_on)
+    return RoyaltyBalance(licence, charged, earned, paid, next_due, None, right_ended_on)
 
 
-def split(amount: int, royalty: Royalty, licensor: str) -> Mapping[str, int]:
+def split_royalty(amount: int, royalty: Royalty, licensor: str) -> Mapping[str, int]:
     """Divide an amount among the creditors by their shares, rounding down. The licensor gets the remainder."""
     amounts = {
         party: int(amount * Fraction(numerator, denominator)) for party, numerator, denominator in royalty.creditors
@@ -127,7 +127,7 @@ def split(amount: int, royalty: Royalty, licensor: str) -> Mapping[str, int]:
     return amounts | {licensor: amounts.get(licensor, 0) + remainder}
 
 
-def owed_once(divided: Right, parent: Right) -> Right:
+def drop_parent_royalties(divided: Right, parent: Right) -> Right:
     """Remove from a split-off right the royalties that stay with its parent, so that none is owed twice."""
     duties = tuple(duty for duty in divided.items.duties if _find_licence(duty, parent) is None)
     return divided if duties == divided.items.duties else divided.with_items(duties=duties)
@@ -136,7 +136,7 @@ def owed_once(divided: Right, parent: Right) -> Right:
 def _find_licence(duty: Duty, right: Right) -> Licence | None:
     """Find the licence for which a duty is owed, if the right still has some of its goods and offices."""
     entry = duty.royalty.licence if duty.royalty else None
-    for licence in with_ends(right.licences):
+    for licence in clip_sublicences(right.licences):
         if licence.entry == entry:
             is_covered = goods_overlap(licence.goods, right.scope) and _list_licensed_offices(licence, right)
             return licence if is_covered else None
@@ -152,13 +152,13 @@ def _list_licensed_offices(licence: Licence, right: Right) -> Collection[OfficeI
 def _find_end_date(office: OfficeId, licence: Licence, right: Right, on: date) -> date | None:
     """Find when the right ended at this office for the licensed goods, treating no decision as retroactive."""
     challenges = tuple(replace(challenge, counts_from=None) for challenge in right.items.challenges)
-    end = right.with_items(challenges=challenges).end_at(office, on, licence.goods)
+    end = right.with_items(challenges=challenges).find_end_at(office, on, licence.goods)
     return None if end is None else end.day
 
 
 def _add_periods(count: int, start: date, royalty: Royalty) -> date:
     """Return the first day after `count` royalty periods."""
-    return add_term(start, sum_of_terms(Term(), Term(*royalty.every), count))
+    return add_term(start, combine_terms(Term(), Term(*royalty.every), count))
 
 
 def _count_full_periods(day: date, start: date, royalty: Royalty) -> int:

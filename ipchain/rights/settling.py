@@ -12,7 +12,7 @@ from msgspec import Struct
 
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.legal_profile import Confidence, Kind, OppositionMode
-from ipchain.rights.lifecycle import OPPOSED, PHASE, Phase, State
+from ipchain.rights.lifecycle import OPPOSED_STATES, PHASE, Phase, State
 from ipchain.rights.parts import RegisterPart
 from ipchain.structs import replaceable
 
@@ -51,19 +51,19 @@ class LifeView(Struct, frozen=True):
     lost: str = ""
 
 
-def protected_on(part: RegisterPart) -> date | None:
+def find_first_protected_day(part: RegisterPart) -> date | None:
     """Return the first day on which the part was protected, or None if it never was."""
     return next((stay.since for stay in part.stays if PHASE[stay.state] is Phase.PROTECTED), None)
 
 
-def settled_on(part: RegisterPart, mode: OppositionMode, on: date) -> date | None:
+def find_settlement_date(part: RegisterPart, mode: OppositionMode, on: date) -> date | None:
     """Return the day on which the part's status was settled, or None if it is still open on the date `on`.
 
     A refused or cancelled part is settled by the decision; a surrendered or expired one was settled before, if at all.
     """
     if part.phase is Phase.PENDING or part.state in _CHALLENGED:
         return None
-    granted_on = protected_on(part)
+    granted_on = find_first_protected_day(part)
     if granted_on is None:
         return part.stays[-1].since
     if mode is not OppositionMode.POST:
@@ -84,6 +84,6 @@ def settled_on(part: RegisterPart, mode: OppositionMode, on: date) -> date | Non
     return settles_on if settles_on <= on else None
 
 
-def opposed_while(part: RegisterPart) -> str:
+def find_opposition_phase(part: RegisterPart) -> str:
     """Return the phase in which the part was opposed (`pending` or `protected`), or an empty string if it never was."""
-    return next((PHASE[stay.state].value for stay in part.stays if stay.state in OPPOSED), "")
+    return next((PHASE[stay.state].value for stay in part.stays if stay.state in OPPOSED_STATES), "")

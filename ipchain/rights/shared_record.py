@@ -20,36 +20,36 @@ from msgspec.structs import astuple, replace
 
 from ipchain.encoding import encode
 from ipchain.names import Digest, OfficeId, RightId
-from ipchain.rights.crossing import abroad_of, title_of, tokens_of
+from ipchain.rights.crossing import flatten_title, get_cross_ledger_state, parse_title
 from ipchain.rights.items import Deposited, Items
-from ipchain.rights.licences import Licence, ancestors, collisions, with_ends
-from ipchain.rights.packed_store import packed_part
+from ipchain.rights.licences import Licence, clip_sublicences, find_ancestor_licences, find_conflicting_licences
+from ipchain.rights.packed_store import pack_part
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.record_items import (
     FILING,
     INTERNATIONAL,
-    LISTS,
+    LIST_TYPES,
     TITLE,
     Asked,
-    Dealt,
+    DealingItem,
     Filing,
-    Granted,
-    HeldPart,
     Key,
+    LicenceItem,
     Ownership,
+    PartItem,
     RecordItem,
     encode_value,
-    listed,
+    get_item_list,
 )
-from ipchain.rights.recorded_dealings import Act
-from ipchain.rights.right import Abroad, International, Right
+from ipchain.rights.recorded_dealings import RecordedAct
+from ipchain.rights.right import CrossLedgerState, International, Right
 from ipchain.rights.view import EntryAt
 
 _VERSIONS_PER_MOVE: Final = 1 << 20
 """Each move of the title starts a new range of versions, above all that its former keeper wrote."""
 
 
-class Kept(Struct, frozen=True):
+class WrittenItems(Struct, frozen=True):
     """The items of a right that this ledger wrote for the request `reference`. `at` is the right's newest entry."""
 
     right: RightId
@@ -82,7 +82,7 @@ class SharedRecord:
 
     def keyed(self, sort: str, right: Right) -> Iterator[tuple[Key, Any]]:
         """Pair each element of one of the right's lists with its key."""
-        return zip(self._keys[sort], listed(right, sort), strict=True)
+        return zip(self._keys[sort], get_item_list(right, sort), strict=True)
 
     # ---- what this ledger writes -----------------------------------------------------------------
 
@@ -117,7 +117,7 @@ class SharedRecord:
         self._write(FILING, filing)
 
         # All other items are written as the changes from a right that has only what it inherits.
-        inherited_lists = {sort: self._inherit(sort, right, *parent) if parent else () for sort in LISTS}
+        inherited_lists = {sort: self._inherit(sort, right, *parent) if parent else () for sort in LIST_TYPES}
         bare_right = _replace_lists(replace(right, parts=(), awaiting=(), international=None), inherited_lists)
         self._write_title(right, is_assignment=True)
         self.note(bare_right, right)
@@ -129,13 +129,13 @@ class SharedRecord:
                     self.items[key] = replace(self.items[key], keeper=parent_item.keeper)
         return list(self.items.values())
 
-    def rank_first_hand(self, right: Right) -> list[RecordItem]:
+    def raise_first_hand_versions(self, right: Right) -> list[RecordItem]:
         """Give first-hand items higher versions than their copies on other ledgers, and return all items.
 
         If a right crossed a link as a dossier, several ledgers begin its record independently. The filing item of the
         ledger where it was filed must then win, and so must the title item of the ledger that holds the title.
         """
-        self._has_copied_filing = right.history[0].entry != abroad_of(right).filing
+        self._has_copied_filing = right.history[0].entry != get_cross_ledger_state(right).filing
         filing_version = 1 if self._has_copied_filing else 2
         title_versions = {"elsewhere": 1, "moving": 2, "here": max(3, self.items[TITLE].version)}
 
@@ -146,7 +146,7 @@ class SharedRecord:
     def _inherit(self, sort: str, right: Right, parent_record: "SharedRecord", parent: Right) -> tuple[Any, ...]:
         """Copy the items of the leading elements of a list that the parent has too, and return those elements."""
         parent_elements = parent_record.keyed(sort, parent)  # an iterator: each search resumes after the last match
-        elements = listed(right, sort)
+        elements = get_item_list(right, sort)
         for element in elements:
             key = next((key for key, parent_element in parent_elements if parent_element == element), None)
             if key is None:
@@ -171,17 +171,17 @@ class SharedRecord:
                 new_items.append(self._write(key, content))
 
         # A title under a hash lock can return before this ledger learns that it had another keeper.
-        has_title_arrived = abroad_of(after).moves > abroad_of(before).moves
+        has_title_arrived = get_cross_ledger_state(after).moves > get_cross_ledger_state(before).moves
         if after.title_place == "here" and (has_title_arrived or self.items[TITLE].keeper != self._here):
             new_items.append(self._write_title(after, is_assignment=False))
 
         # Elements that were removed from a list, and those that were appended to one.
         for key, value in changes:
-            if value is None and key[0] in LISTS:
+            if value is None and key[0] in LIST_TYPES:
                 self._keys[key[0]].remove(key)
-        for sort in LISTS:
-            old_length = len(listed(before, sort))
-            for element in listed(after, sort)[old_length:]:
+        for sort in LIST_TYPES:
+            old_length = len(get_item_list(before, sort))
+            for element in get_item_list(after, sort)[old_length:]:
                 content = self._convert_licence(element) if isinstance(element, Licence) else element
                 item = self._append(sort, content)
                 new_items.append(item)
@@ -204,11 +204,11 @@ class SharedRecord:
                 new_items.append(self._write_part(("part", 0, office), before, after))
         return new_items
 
-    def note_dealing(self, act: Act) -> RecordItem:
+    def write_dealing(self, act: RecordedAct) -> RecordItem:
         """Write the item of an executed dealing."""
-        return self._append("dealing", Dealt(*astuple(act)))
+        return self._append("dealing", DealingItem(*astuple(act)))
 
-    def note_alone(self, deposit: Deposited) -> RecordItem:
+    def write_lone_deposit(self, deposit: Deposited) -> RecordItem:
         """Write the item of a deposit without a right."""
         return self._write(("deposits", 1, self._here), deposit)
 
@@ -229,9 +229,9 @@ class SharedRecord:
             if office in recording_offices or old_parts.get(office) != new_parts.get(office):
                 yield ("part", 0, office), None
 
-        for sort in LISTS:
-            old_elements = listed(before, sort)
-            new_elements: Sequence[Any] = listed(after, sort)
+        for sort in LIST_TYPES:
+            old_elements = get_item_list(before, sort)
+            new_elements: Sequence[Any] = get_item_list(after, sort)
             if len(new_elements) < len(old_elements):
                 # Align the two lists by putting None in the place of each removed element.
                 new_elements = [element if element in new_elements else None for element in old_elements]
@@ -245,13 +245,13 @@ class SharedRecord:
         version = max(self._next_version(TITLE), right.abroad.moves * _VERSIONS_PER_MOVE)
         earlier_versions = {} if is_assignment else dict(self.value(TITLE).owed)
         pending_recordals = tuple((office, earlier_versions.get(office, version)) for office in right.unrecorded_at)
-        ownership = Ownership(tokens_of(right.title), right.scope, right.words, pending_recordals)
+        ownership = Ownership(flatten_title(right.title), right.scope, right.words, pending_recordals)
         return self._store(RecordItem(TITLE, version, self._here, encode(ownership)))
 
     def _write_part(self, key: Key, before: Right, after: Right) -> RecordItem:
         """Write an office's part, with the designation that it has answered and the assignment that it has recorded."""
         office = OfficeId(key[2])
-        content = replace(self.value(key) or HeldPart(), packed=_pack_part_at(after.parts, office))
+        content = replace(self.value(key) or PartItem(), packed=_pack_part_at(after.parts, office))
         if not after.designation(office):
             designation_key = self._find_open_designations().get(office)
             if designation_key:
@@ -261,12 +261,12 @@ class SharedRecord:
             content = replace(content, recorded=pending_recordals.get(office, content.recorded))
         return self._write(key, content)
 
-    def _convert_licence(self, licence: Licence) -> Granted:
+    def _convert_licence(self, licence: Licence) -> LicenceItem:
         """Replace the licence's numbers, which differ from ledger to ledger, by keys."""
         keys = self._keys["licences"]
         parent_key = keys[licence.parent - 1] if licence.parent else None
         conflict_keys = tuple(keys[number - 1] for number in licence.conflicts)
-        return Granted(replace(licence, number=0, parent=0, conflicts=()), parent_key, conflict_keys)
+        return LicenceItem(replace(licence, number=0, parent=0, conflicts=()), parent_key, conflict_keys)
 
     def _append(self, sort: str, value: object) -> RecordItem:
         return self._write((sort, self._last_position + 1, self._here), value)
@@ -289,8 +289,8 @@ class SharedRecord:
         newest_keys = {self.value(key).designation.office: key for key in keys}
         return {office: key for office, key in newest_keys.items() if key[1] > self._read_part(office).answered}
 
-    def _read_part(self, office: OfficeId) -> HeldPart:
-        return self.value(("part", 0, office)) or HeldPart()
+    def _read_part(self, office: OfficeId) -> PartItem:
+        return self.value(("part", 0, office)) or PartItem()
 
     # ---- what other ledgers wrote ----------------------------------------------------------------
 
@@ -329,9 +329,9 @@ class SharedRecord:
         parts_by_office = {OfficeId(key[2]): self.value(key) for key in self._keys["part"]}
         parts = [content.part for content in parts_by_office.values() if content.packed]
         open_designations = [self.value(key) for key in sorted(self._find_open_designations().values())]
-        abroad = (right and right.abroad) or Abroad(filing.entry, "elsewhere", is_whole=True)
+        abroad = (right and right.abroad) or CrossLedgerState(filing.entry, "elsewhere", is_whole=True)
         unshared_offices = tuple(office for office in abroad.offices if office not in parts_by_office)
-        title = title_of(ownership.tokens)
+        title = parse_title(ownership.tokens)
         assert title is not None, name
 
         merged_right = Right(
@@ -357,11 +357,11 @@ class SharedRecord:
             international=self.value(INTERNATIONAL),
             tacit=tuple(content.tacit for content in open_designations if content.packed),
         )
-        lists = {sort: tuple(map(self.value, self._keys[sort])) for sort in LISTS}
+        lists = {sort: tuple(map(self.value, self._keys[sort])) for sort in LIST_TYPES}
         lists["licences"] = self._number_licences(lists["licences"])
         return _replace_lists(merged_right, lists)
 
-    def _number_licences(self, grants: Sequence[Granted]) -> tuple[Licence, ...]:
+    def _number_licences(self, grants: Sequence[LicenceItem]) -> tuple[Licence, ...]:
         """Give the licences this copy's numbers, and add their conflicts with earlier licences of other ledgers.
 
         The register that recorded a licence may not have known of those.
@@ -375,7 +375,7 @@ class SharedRecord:
         # A licence that ended before it began conflicts with no other.
         effective_licences = {
             licence.number: licence
-            for licence in with_ends(licences)
+            for licence in clip_sublicences(licences)
             if licence.until is None or licence.begins < licence.until
         }
         exclusive_licences = [licence for licence in effective_licences.values() if licence.exclusive]
@@ -390,8 +390,8 @@ class SharedRecord:
                 foreign_rivals = [
                     rival for rival in rivals if rival.number < number and keys[rival.number - 1][2] != ledger
                 ]
-                foreign_conflicts = set(collisions(effective_licences[number], foreign_rivals))
-                conflicts |= foreign_conflicts - ancestors(licence, effective_licences)
+                foreign_conflicts = set(find_conflicting_licences(effective_licences[number], foreign_rivals))
+                conflicts |= foreign_conflicts - find_ancestor_licences(licence, effective_licences)
             return tuple(sorted(conflicts))
 
         return tuple(replace(licence, conflicts=find_conflicts(licence)) for licence in licences)
@@ -411,7 +411,7 @@ def _find_new_designations(before: Right, after: Right) -> Iterator[Asked]:
 
 
 def _pack_part_at(parts: Iterable[RegisterPart], office: OfficeId) -> bytes:
-    return next((packed_part(part) for part in parts if part.office == office), b"")
+    return next((pack_part(part) for part in parts if part.office == office), b"")
 
 
 def _strip_basic_mark_status(international: International | None) -> International | None:

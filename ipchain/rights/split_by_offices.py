@@ -13,13 +13,13 @@ from msgspec.structs import replace
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.parts import RegisterPart, without_classes
+from ipchain.rights.parts import RegisterPart, strike_classes
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import Entered, RuleContext
 from ipchain.rights.title import Title
 
 
-def split(
+def split_off_offices(
     right: Right, offices: Collection[OfficeId], goods: tuple[int, ...], name: RightId, title: Title, case: RuleContext
 ) -> Entered:
     """Split off the live parts at these offices, or only these goods of them, under a new name and title."""
@@ -27,7 +27,7 @@ def split(
     remainder = right
     for part in assigned_parts:
         # Assigned classes were not cancelled. With this date, no designation loses them with its basic mark.
-        remainder = remainder.with_part(without_classes(part, goods, LAST_DAY))
+        remainder = remainder.with_part(strike_classes(part, goods, LAST_DAY))
 
     fully_assigned_offices = {
         part.office for part in assigned_parts if not goods or set(right.classes_in(part)) <= set(goods)
@@ -75,10 +75,10 @@ def _link_to_sibling(right: Right, sibling: Right) -> Right:
 
     sibling_offices = [part.office for part in sibling.parts]
     sibling_offices += (designation.office for designation in sibling.awaiting if designation.inherits)
-    return following(sibling, right) if international.basis in sibling_offices else right
+    return follow_basic_mark(sibling, right) if international.basis in sibling_offices else right
 
 
-def following(basic_right: Right, right: Right) -> Right:
+def follow_basic_mark(basic_right: Right, right: Right) -> Right:
     """Copy into the right how the basic mark, which `basic_right` holds, will end if no further entry is made."""
     assert right.international is not None, right.id
     if any(part.office == right.international.basis for part in basic_right.parts):

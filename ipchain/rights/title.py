@@ -66,7 +66,7 @@ def sole_title(owner: PartyId) -> Title:
     return Title((Token(1, 1, owner, WHOLE),), issued=1)
 
 
-def transferred(title: Title, assignor: PartyId, assignee: PartyId, share: Fraction) -> Title | None:
+def transfer_share(title: Title, assignor: PartyId, assignee: PartyId, share: Fraction) -> Title | None:
     """Return the title after the assignment of a share, or None if the assignor does not own that much.
 
     `share` is a fraction of the whole right, with 0 < share <= 1. The assignor's tokens are spent in order of number.

@@ -21,18 +21,18 @@ from ipchain.rights.lifecycle import (
     Role,
     State,
     TransitionRow,
-    cancelling,
-    corrections,
-    dealings,
-    lapsing,
-    restoring,
-    staying,
+    build_cancellation_rows,
+    build_correction_rows,
+    build_dealing_rows,
+    build_lapse_rows,
+    build_neutral_rows,
+    build_restoration_rows,
 )
 
 
 def _build_live_rows(*states: State) -> tuple[TransitionRow, ...]:
     """Build the rows that every live state has: dealings and records of use."""
-    return (*dealings(*states), *staying(Event.USE, Role.OWNER, "W", "EUTMR Art. 18", *states))
+    return (*build_dealing_rows(*states), *build_neutral_rows(Event.USE, Role.OWNER, "W", "EUTMR Art. 18", *states))
 
 
 _FILED = (
@@ -62,9 +62,9 @@ _OPPOSITION_BEFORE_REGISTRATION = (
     TransitionRow(State.OPPOSED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "ST.66 09; EUTMR Art. 49"),
     TransitionRow(State.OPPOSED, Event.DISMISS, State.PUBLISHED, Role.OFFICE, "E", "while others may still oppose"),
     *_build_live_rows(State.PUBLISHED, State.OPPOSED),
-    *lapsing(State.WITHDRAWN, State.PUBLISHED, State.OPPOSED),
-    *restoring(State.PUBLISHED, State.WITHDRAWN),
-    *corrections(State.PUBLISHED, State.OPPOSED, State.WITHDRAWN),
+    *build_lapse_rows(State.WITHDRAWN, State.PUBLISHED, State.OPPOSED),
+    *build_restoration_rows(State.PUBLISHED, State.WITHDRAWN),
+    *build_correction_rows(State.PUBLISHED, State.OPPOSED, State.WITHDRAWN),
 )
 
 _OPPOSITION_AFTER_REGISTRATION = (
@@ -75,10 +75,10 @@ _OPPOSITION_AFTER_REGISTRATION = (
     ),
     TransitionRow(State.CHALLENGED, Event.RENEW, State.CHALLENGED, Role.OWNER, "U", "MarkenG s. 47"),
     TransitionRow(State.CHALLENGED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; MarkenG s. 48"),
-    *cancelling(State.CANCELLED, "EUTMR Art. 58, 59", State.CHALLENGED),
+    *build_cancellation_rows(State.CANCELLED, "EUTMR Art. 58, 59", State.CHALLENGED),
     *_build_live_rows(State.CHALLENGED),
-    *lapsing(State.CANCELLED, State.CHALLENGED),
-    *corrections(State.CHALLENGED),
+    *build_lapse_rows(State.CANCELLED, State.CHALLENGED),
+    *build_correction_rows(State.CHALLENGED),
 )
 
 _PROTECTED = (
@@ -89,11 +89,13 @@ _PROTECTED = (
     TransitionRow(State.IN_GRACE, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "EUTMR Art. 53(3)"),
     TransitionRow(State.IN_GRACE, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; EUTMR Art. 57"),
     TransitionRow(State.IN_GRACE, Event.GRACE_PASSED, State.EXPIRED, Role.CALENDAR, "H", "EUTMR Art. 53(8)"),
-    *cancelling(State.CANCELLED, "EUTMR Art. 58, 59", State.REGISTERED, State.IN_GRACE),
+    *build_cancellation_rows(State.CANCELLED, "EUTMR Art. 58, 59", State.REGISTERED, State.IN_GRACE),
     *_build_live_rows(State.REGISTERED, State.IN_GRACE),
-    *lapsing(State.CANCELLED, State.REGISTERED, State.IN_GRACE),
-    *restoring(State.REGISTERED, State.EXPIRED, State.CANCELLED),
-    *corrections(State.REGISTERED, State.IN_GRACE, State.REFUSED, State.SURRENDERED, State.EXPIRED, State.CANCELLED),
+    *build_lapse_rows(State.CANCELLED, State.REGISTERED, State.IN_GRACE),
+    *build_restoration_rows(State.REGISTERED, State.EXPIRED, State.CANCELLED),
+    *build_correction_rows(
+        State.REGISTERED, State.IN_GRACE, State.REFUSED, State.SURRENDERED, State.EXPIRED, State.CANCELLED
+    ),
 )
 
 TRADE_MARK: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(

@@ -14,7 +14,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.lifecycle import State
-from ipchain.rights.priority import differ
+from ipchain.rights.priority import are_words_different
 from ipchain.rights.right import Basis, Right
 from ipchain.rights.ruling import Refused, RuleContext
 
@@ -49,7 +49,7 @@ def judge_transformation(
         return Refused("nothing-to-transform")
     if not earlier_right.title.share_of(act.owner):
         return Refused("not-owner")
-    if differ(act.words, earlier_right.words):
+    if are_words_different(act.words, earlier_right.words):
         return Refused("other-mark")
     classes = tuple(sorted(act.nice_classes or cancellations.keys() - {0}))
     if not cancellations.keys() >= set(classes):

@@ -33,7 +33,7 @@ from ipchain.rights.trademark import TRADE_MARK
 _Value = TypeVar("_Value")
 
 
-def unknown_profile(office: OfficeId, edition: str = NEWEST_EDITION) -> LegalProfile:
+def build_unknown_profile(office: OfficeId, edition: str = NEWEST_EDITION) -> LegalProfile:
     """Build the profile of an office without a file. Its values only prevent refusals; no report states them."""
     yes = _build_placeholder(value=True)
     no = _build_placeholder(value=False)
@@ -67,7 +67,7 @@ def _build_cycle_without_calendar(name: str, tables: Mapping[OppositionMode, Lif
 
 
 @cache
-def recording_table(kind: Kind) -> LifeCycle:
+def build_unknown_law_cycle(kind: Kind) -> LifeCycle:
     """Build the life-cycle table for filed and imported rights of this kind at an office without a file."""
     if kind in {Kind.TRADE_MARK, Kind.GEOGRAPHICAL_INDICATION, Kind.PLANT_VARIETY}:
         tables = TRADE_MARK

@@ -12,7 +12,16 @@ from types import MappingProxyType
 from typing import Final
 
 from ipchain.rights.legal_profile import OppositionMode
-from ipchain.rights.lifecycle import Event, LifeCycle, Role, State, TransitionRow, cancelling, corrections, dealings
+from ipchain.rights.lifecycle import (
+    Event,
+    LifeCycle,
+    Role,
+    State,
+    TransitionRow,
+    build_cancellation_rows,
+    build_correction_rows,
+    build_dealing_rows,
+)
 
 _CYCLE: Final = LifeCycle(
     "work or secret",
@@ -28,9 +37,9 @@ _CYCLE: Final = LifeCycle(
         TransitionRow(
             State.IN_FORCE, Event.TERM_PASSED, State.CEASED, Role.CALENDAR, "H", "UrhG s. 64; GeschGehG s. 2"
         ),
-        *cancelling(State.CEASED, "a decision that there is no work or secret", State.IN_FORCE),
-        *dealings(State.IN_FORCE),
-        *corrections(State.IN_FORCE, State.REFUSED, State.CEASED),
+        *build_cancellation_rows(State.CEASED, "a decision that there is no work or secret", State.IN_FORCE),
+        *build_dealing_rows(State.IN_FORCE),
+        *build_correction_rows(State.IN_FORCE, State.REFUSED, State.CEASED),
     ),
 )
 

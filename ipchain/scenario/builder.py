@@ -16,67 +16,79 @@ from ipchain.names import Micros, OfficeId
 from ipchain.problems import Position, has_errors
 from ipchain.rights import clauses
 from ipchain.rights.clauses import EDITION_2026, EDITION_2027, FIRST_EDITION, NEWEST_EDITION
-from ipchain.rights.law import law_in
+from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_profile import DatedBy, LegalProfile
-from ipchain.scenario.checking.advice import advise
+from ipchain.scenario.checking.advice import advise_on_scenario
 from ipchain.scenario.checking.currencies import check_currencies
-from ipchain.scenario.checking.edition import new_keys
-from ipchain.scenario.checking.limits import check_caps
+from ipchain.scenario.checking.edition import find_newer_keys
+from ipchain.scenario.checking.limits import check_size_limits
 from ipchain.scenario.checking.placement import ALL_LEDGERS, SECTIONS, Placement, check_one_ledger
 from ipchain.scenario.checking.references import check_references
 from ipchain.scenario.checking.registry_rules import check_registry
 from ipchain.scenario.checking.signature_sizes import check_signature_size
+from ipchain.scenario.checking.step_dates import with_dated_jumps
 from ipchain.scenario.checking.texts_abroad import check_texts_abroad, with_readers_everywhere
-from ipchain.scenario.checking.times import check_times, duration_of, with_dated_jumps
-from ipchain.scenario.completing.captions import fault_caption, step_caption
-from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.completing.lone_server import alone, check_not_alone, lone_server
-from ipchain.scenario.completing.replayed_loads import from_first_act, with_acts
-from ipchain.scenario.completing.requirements import requirement
+from ipchain.scenario.checking.times import check_times, determine_duration
+from ipchain.scenario.completing.captions import format_fault_caption, format_step_caption
+from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.completing.lone_server import check_not_alone, find_lone_server, with_lone_server
+from ipchain.scenario.completing.replayed_loads import start_calendar_at_first_act, with_replayed_acts
+from ipchain.scenario.completing.requirements import describe_requirement
 from ipchain.scenario.data.law_editions import (
     InvalidLaw,
     UnknownEdition,
-    adopted_profiles,
-    edition_of,
-    installed_law,
-    non_members,
-    profiles_under,
+    find_treaty_non_members,
+    format_installed_law,
+    get_edition,
+    load_adopted_profiles,
+    load_profiles_under,
     with_non_members,
 )
-from ipchain.scenario.data.offices import check_courts, parse_offices, parties_of
+from ipchain.scenario.data.offices import check_courts, parse_offices, parse_parties
 from ipchain.scenario.files import (
     NotReadable,
     ScenarioSource,
 )
 from ipchain.scenario.model import Budget, Scenario
-from ipchain.scenario.plugins.section import plugins_of
+from ipchain.scenario.plugins.section import list_plugins
 from ipchain.scenario.reading.binding import Context, read_fields, read_value
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
-from ipchain.scenario.sections.answers import with_answer
-from ipchain.scenario.sections.consensus import check_keys, check_queries, members_of, parse_consensus
+from ipchain.scenario.sections.answers import mark_answering_expectation
+from ipchain.scenario.sections.consensus import (
+    check_consensus_key_changes,
+    check_latest_queries,
+    list_consensus_members,
+    parse_consensus,
+)
 from ipchain.scenario.sections.costs import parse_clients, parse_costs, parse_signature_sizes
 from ipchain.scenario.sections.dating import DATED_BY
 from ipchain.scenario.sections.expectations import parse_expectations
-from ipchain.scenario.sections.faults import check_behaviours, parse_chaos, parse_faults
+from ipchain.scenario.sections.faults import check_byzantine_behaviours, parse_chaos, parse_faults
 from ipchain.scenario.sections.following import check_following
-from ipchain.scenario.sections.governance import parse_governance, stated_members, with_others
-from ipchain.scenario.sections.identities import check_holder_steps, registries_in
-from ipchain.scenario.sections.ledgers import Ledger, block_time_us, check_links, parse_links, parse_seats
+from ipchain.scenario.sections.governance import add_observers_and_non_validators, parse_governance, parse_member_list
+from ipchain.scenario.sections.identities import check_holder_steps, list_registries
+from ipchain.scenario.sections.ledgers import (
+    Ledger,
+    check_links,
+    estimate_block_time_us,
+    parse_ledger_offices,
+    parse_links,
+)
 from ipchain.scenario.sections.network import parse_network_settings
 from ipchain.scenario.sections.questions import ASK
 from ipchain.scenario.sections.settings import check_emergency
 from ipchain.scenario.sections.steps import (
     Step,
+    add_joint_assignments,
+    add_stated_facts,
+    add_tracked_duties,
     parse_load,
     parse_steps,
-    with_joint_sales,
-    with_played_duties,
-    with_stated_facts,
 )
 from ipchain.scenario.sections.top_level import HEADER, TOP
 from ipchain.scenario.sections.voters import parse_voting
 from ipchain.scenario.sections.witness import parse_witness
-from ipchain.scenario.switches import steps_played, switched
+from ipchain.scenario.switches import apply_switches, remove_switched_off_steps
 
 
 def build_scenario(top: ParsedMapping, source: ScenarioSource, report: ProblemReport, *, allow_large: bool) -> Scenario:
@@ -89,32 +101,32 @@ def build_scenario(top: ParsedMapping, source: ScenarioSource, report: ProblemRe
     check_holder_steps(top, report)
     if "ledgers" in top.key_positions:
         scenario = _build_multi_ledger(top, source, report)
-        scenario = from_first_act(scenario, top, report)
+        scenario = start_calendar_at_first_act(scenario, top, report)
     else:
         check_one_ledger(top, report)
-        scenario = _build_single_ledger(top, source, duration_of(top), report)
-        scenario = from_first_act(scenario, top, report)
+        scenario = _build_single_ledger(top, source, determine_duration(top), report)
+        scenario = start_calendar_at_first_act(scenario, top, report)
         scenario, imported_rights = _add_holdings(scenario, top, source, report, {})
         check_references(top, _list_office_codes(top, scenario), report, imported_rights)
 
     if scenario.holdings:
-        from ipchain.scenario.completing.holdings import check_steps  # noqa: PLC0415 - the readers slow every start
+        from ipchain.scenario.completing.holdings import check_holdings_against_steps  # noqa: PLC0415 - the readers slow every start
 
-        check_steps(scenario, top, report)
+        check_holdings_against_steps(scenario, top, report)
     has_non_validators = bool(scenario.governance.constitution.non_validators)
-    top_with_active_steps = steps_played(top, scenario) if "switched_off" in top.fields else top
+    top_with_active_steps = remove_switched_off_steps(top, scenario) if "switched_off" in top.fields else top
     check_emergency(top_with_active_steps, report, is_lone=scenario.is_lone, has_non_validators=has_non_validators)
     check_signature_size(top, scenario, report)
     check_times(top, scenario, report)
     if not allow_large:
-        check_caps(top, scenario, report)
+        check_size_limits(top, scenario, report)
 
     scenario = with_dated_jumps(top, scenario, report)
     scenario = _add_captions(scenario)
     if has_errors(report.problems):
         return scenario
 
-    switched_scenario = switched(scenario, top)
+    switched_scenario = apply_switches(scenario, top)
     if switched_scenario is scenario:  # nothing is switched off
         return scenario
     return with_dated_jumps(top, switched_scenario, ProblemReport())
@@ -146,16 +158,18 @@ def _add_holdings(
 
 def _build_multi_ledger(top: ParsedMapping, source: ScenarioSource, report: ProblemReport) -> Scenario:
     """Build each ledger as a scenario of its own, and merge them. After an error the result has no ledgers."""
-    duration_us = duration_of(top)
+    duration_us = determine_duration(top)
     per_ledger_keys = {"consensus", "governance", *SECTIONS}
     shared_fields = {key: value for key, value in top.fields.items() if key not in per_ledger_keys}
     scenario = _build_single_ledger(replace(top, fields=shared_fields), source, duration_us, report)
     offices = _list_office_codes(top, scenario)
-    scenario, imported_rights = _add_holdings(scenario, top, source, report, parse_seats(top, offices, ProblemReport()))
+    scenario, imported_rights = _add_holdings(
+        scenario, top, source, report, parse_ledger_offices(top, offices, ProblemReport())
+    )
     check_references(top, offices, report, imported_rights)
     check_not_alone(top, report)
 
-    offices_by_ledger = parse_seats(top, offices, report)
+    offices_by_ledger = parse_ledger_offices(top, offices, report)
     links = parse_links(top, offices_by_ledger, Context(report, offices))
     check_following(top, offices_by_ledger, report)
     if has_errors(report.problems):
@@ -172,35 +186,37 @@ def _build_multi_ledger(top: ParsedMapping, source: ScenarioSource, report: Prob
         part = _build_single_ledger(ledger_top, source, duration_us, ledger_report)
         parts_by_ledger[name] = replace(part, network=scenario.network, holdings=holdings)
         if name != ALL_LEDGERS:
-            advise(ledger_top, parts_by_ledger[name], (), ledger_report)
+            advise_on_scenario(ledger_top, parts_by_ledger[name], (), ledger_report)
         new_problems = [problem for problem in ledger_report.problems if problem not in report.problems]
         report.problems.extend(new_problems)
 
     ledgers: dict[str, Ledger] = {}
     for name, members in offices_by_ledger.items():
         part = parts_by_ledger[name]
-        ledgers[name] = Ledger(name, members, part.consensus, part.governance, name in registries_in(top))
+        ledgers[name] = Ledger(name, members, part.consensus, part.governance, name in list_registries(top))
     if has_errors(report.problems):
         return scenario
 
     block_times_us = {
-        name: block_time_us(ledger, scenario.offices, scenario.network) for name, ledger in ledgers.items()
+        name: estimate_block_time_us(ledger, scenario.offices, scenario.network) for name, ledger in ledgers.items()
     }
     check_links(top, links, ledgers, block_times_us, report)
     check_registry(top, ledgers, links, report)
 
     parts = list(parts_by_ledger.values())
-    steps = placement.in_file_order("steps", (step for part in parts for step in part.steps))
+    steps = placement.sort_in_file_order("steps", (step for part in parts for step in part.steps))
     check_texts_abroad(placement.entries["steps"], steps, offices_by_ledger, links, report)
-    expectations = placement.in_file_order("expect", (expectation for part in parts for expectation in part.expect))
+    expectations = placement.sort_in_file_order(
+        "expect", (expectation for part in parts for expectation in part.expect)
+    )
     return replace(
         scenario,
         consensus=parts[0].consensus,
         governance=parts[0].governance,
         steps=complete_steps(steps, scenario),
-        load=placement.in_file_order("load", (load for part in parts for load in part.load)),
-        faults=placement.in_file_order("faults", (fault for part in parts for fault in part.faults)),
-        chaos=placement.in_file_order("faults", (chaos for part in parts for chaos in part.chaos)),
+        load=placement.sort_in_file_order("load", (load for part in parts for load in part.load)),
+        faults=placement.sort_in_file_order("faults", (fault for part in parts for fault in part.faults)),
+        chaos=placement.sort_in_file_order("faults", (chaos for part in parts for chaos in part.chaos)),
         expect=with_readers_everywhere(expectations, steps),
         ledgers=tuple(ledgers.values()),
         links=links,
@@ -236,16 +252,16 @@ def _build_single_ledger(
     are_offices_valid = len(profiles) == _count_written_offices(top)
     offices = tuple(profile.code for profile in profiles) if are_offices_valid else ()
     check_courts(top, profiles if offices else (), report)
-    parties = parties_of(top)
+    parties = parse_parties(top)
     all_offices_context = Context(report, offices)
-    if server := lone_server(top, offices, report):
+    if server := find_lone_server(top, offices, report):
         offices = (server,)
 
-    validators = members_of(top, offices)
-    stated_voters = stated_members(top, offices, validators, report)
+    validators = list_consensus_members(top, offices)
+    stated_voters = parse_member_list(top, offices, validators, report)
     consensus = parse_consensus(
         top.fields.get("consensus"),
-        top.position_of("consensus"),
+        top.locate_key("consensus"),
         validators,
         report,
         stated_voters if stated_voters == offices else (),
@@ -253,7 +269,9 @@ def _build_single_ledger(
     voters = stated_voters or validators
     governance = parse_governance(top, tuple(profile for profile in profiles if profile.code in voters), report)
     if offices:
-        governance = with_others(governance, offices, consensus.members if stated_voters else offices)
+        governance = add_observers_and_non_validators(
+            governance, offices, consensus.members if stated_voters else offices
+        )
 
     context = Context(report, offices, governance.constitution)
     steps = parse_steps(top, context)
@@ -264,7 +282,7 @@ def _build_single_ledger(
         name=source.name,
         path=source.path,
         source=source.raw,
-        plugins=plugins_of(top),
+        plugins=list_plugins(top),
         code=source.code,
         stored_registers=source.stored_registers,
         **read_fields(HEADER, top, context),
@@ -274,17 +292,17 @@ def _build_single_ledger(
         consensus=consensus,
         governance=governance,
         network=parse_network_settings(top, read_file, all_offices_context),
-        costs=parse_costs(top, read_file, consensus.model, plugins_of(top), report),
+        costs=parse_costs(top, read_file, consensus.model, list_plugins(top), report),
         clients=parse_clients(top, context),
         signature_sizes=parse_signature_sizes(top, report),
         witness=parse_witness(top, context),
         skip_quiet=bool(top.get("skip_quiet", bool)),
         steps=steps,
-        load=with_acts(parse_load(top, duration_us, all_offices_context), top, read_file, report),
+        load=with_replayed_acts(parse_load(top, duration_us, all_offices_context), top, read_file, report),
         voting=parse_voting(top, duration_us, context),
         faults=parse_faults(top, duration_us, context),
         chaos=parse_chaos(top, context),
-        expect=with_answer(parse_expectations(top, expectation_context), top),
+        expect=mark_answering_expectation(parse_expectations(top, expectation_context), top),
         built_in=top.get("built_in", str) != "off",
         warm_up_us=measure.get("warm_up", int) or 0,
         budget=_parse_budget(top),
@@ -292,10 +310,10 @@ def _build_single_ledger(
 
     scenario = _apply_law(scenario, top, report)
     check_currencies(scenario, top, report)
-    check_keys(top, scenario.consensus.model, report)
-    check_queries(top, scenario.consensus.model, report)
-    check_behaviours(top, scenario.consensus.model, report)
-    return alone(scenario, server) if server else scenario
+    check_consensus_key_changes(top, scenario.consensus.model, report)
+    check_latest_queries(top, scenario.consensus.model, report)
+    check_byzantine_behaviours(top, scenario.consensus.model, report)
+    return with_lone_server(scenario, server) if server else scenario
 
 
 def _parse_budget(top: ParsedMapping) -> Budget:
@@ -319,16 +337,16 @@ def _apply_law(scenario: Scenario, top: ParsedMapping, report: ProblemReport) ->
     dated_by = read_value(DATED_BY, top, Context(report)) or DatedBy()
 
     required_editions = []
-    for key, position, edition in new_keys(TOP, top):
+    for key, position, edition in find_newer_keys(TOP, top):
         if key == DATED_BY.key and dated_by.model == "order":
             continue  # the older editions date by order anyway
         required_editions.append(edition)
         if edition > newest_law:
-            message = f"the law {edition_of(scenario.law)} has no '{key}'"
+            message = f"the law {get_edition(scenario.law)} has no '{key}'"
             report.add("E209", position, message, f"write 'law: {NEWEST_EDITION}', or take it away")
 
     offices_section = top.block("offices")
-    law = installed_law(codes) if named_law is None else scenario.law
+    law = format_installed_law(codes) if named_law is None else scenario.law
     fallback_law = law if named_law is None else NEWEST_EDITION
     offices = []
     for office in scenario.offices:
@@ -345,7 +363,7 @@ def _apply_law(scenario: Scenario, top: ParsedMapping, report: ProblemReport) ->
         fits_older_law=EDITION_2026 in older_editions,
         older_editions=older_editions,
     )
-    steps = with_joint_sales(scenario.steps) if clauses.RANK.is_in(law) else scenario.steps
+    steps = add_joint_assignments(scenario.steps) if clauses.RANK.is_in(law) else scenario.steps
     return replace(scenario, steps=complete_steps(steps, scenario))
 
 
@@ -354,7 +372,7 @@ def _load_legal_profiles(
 ) -> dict[OfficeId, LegalProfile]:
     """Load each office's profile under this law. Report E205 and return none if the law is invalid or unknown."""
     try:
-        return profiles_under(law, codes)
+        return load_profiles_under(law, codes)
     except (InvalidLaw, UnknownEdition) as error:
         report.add("E205", position, str(error), f"write an edition, such as '{FIRST_EDITION}'")
         return {}
@@ -368,7 +386,7 @@ def _check_proposed_laws(top: ParsedMapping, codes: Sequence[OfficeId], report: 
         version = motion.leaf("version") if motion else None
         if version is None:
             continue
-        if law := law_in(str(version.value)):
+        if law := parse_law_version(str(version.value)):
             _load_legal_profiles(law, codes, version.spot, report)
             laws.append(law)
     return laws
@@ -386,28 +404,30 @@ def complete_steps(steps: Sequence[Step], scenario: Scenario) -> tuple[Step, ...
     first_office = [profile.office for profile in profiles]
     for step in steps:
         with suppress(UnknownEdition):
-            if proposed_profiles := adopted_profiles(step.proposed_version, first_office):
+            if proposed_profiles := load_adopted_profiles(step.proposed_version, first_office):
                 profiles.extend(proposed_profiles.values())
 
-    non_member_codes = frozenset().union(*map(non_members, profiles))
+    non_member_codes = frozenset().union(*map(find_treaty_non_members, profiles))
     outsider_homes = {party.id: party.home for party in scenario.parties if party.home in non_member_codes}
-    steps = with_played_duties(steps, is_older_law=not clauses.DUTIES.is_in(scenario.law))
-    return with_stated_facts(steps, scenario.law, outsider_homes)
+    steps = add_tracked_duties(steps, is_older_law=not clauses.DUTIES.is_in(scenario.law))
+    return add_stated_facts(steps, scenario.law, outsider_homes)
 
 
 def _add_captions(scenario: Scenario) -> Scenario:
     """Generate a caption for each step, fault and expectation for which the file gives none."""
     office_names = {office.code: office.name for office in scenario.offices}
     party_names = {party.id: party.name for party in scenario.parties}
-    names = Names(office_names, party_names)
+    names = DisplayNames(office_names, party_names)
 
     steps = tuple(
-        step if step.say else replace(step, say=step_caption(step.verb, step.act, names, step.readers))
+        step if step.say else replace(step, say=format_step_caption(step.verb, step.act, names, step.readers))
         for step in scenario.steps
     )
-    faults = tuple(fault if fault.say else replace(fault, say=fault_caption(fault, names)) for fault in scenario.faults)
+    faults = tuple(
+        fault if fault.say else replace(fault, say=format_fault_caption(fault, names)) for fault in scenario.faults
+    )
     expectations = tuple(
-        replace(expectation, required=expectation.say or requirement(expectation, names))
+        replace(expectation, required=expectation.say or describe_requirement(expectation, names))
         for expectation in scenario.expect
     )
     return replace(scenario, steps=steps, faults=faults, expect=expectations)

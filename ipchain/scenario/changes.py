@@ -24,18 +24,18 @@ from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.problems import InvalidValue, ScenarioError, truncate
 from ipchain.rights.parts import ADVERTISE, GRANT
-from ipchain.scenario.dependencies import find_impossible_forgeries, find_prerequisites
-from ipchain.scenario.dependencies import steps_named_by as steps_named_by  # noqa: PLC0414 - moved
-from ipchain.scenario.dependencies import subject_among as subject_among  # noqa: PLC0414 - moved
-from ipchain.scenario.dependencies import whole_fault as whole_fault  # noqa: PLC0414 - moved
-from ipchain.scenario.dependencies import with_dependants as with_dependants  # noqa: PLC0414 - moved
+from ipchain.scenario.dependencies import (
+    find_impossible_forgeries,
+    find_prerequisites,
+    find_subject_among,
+)
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import ALIASES, Choice, Group
-from ipchain.scenario.reading.overrides import overridden
+from ipchain.scenario.reading.overrides import apply_overrides
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.sections.faults import FAULT, Fault
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import STEP, Extend, Register, Step, with_joint_sales
+from ipchain.scenario.sections.steps import STEP, Extend, Register, Step, add_joint_assignments
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node
 from ipchain.suggestions import did_you_mean, format_short_list
@@ -94,7 +94,7 @@ class Change(Struct, frozen=True):
         return "calendar" in self.altered or ("steps" in self.altered and self.key in {"at", "after", "reaches"})
 
 
-def changed(scenario: Scenario, change: Change, moments: Mapping[str, Micros] = _NO_START_TIMES) -> Scenario:
+def apply_change(scenario: Scenario, change: Change, moments: Mapping[str, Micros] = _NO_START_TIMES) -> Scenario:
     """Return the scenario with the change applied, and without its questions and expectations.
 
     `moments` says when each event began in the unchanged run. An event that waited for a removed step keeps that start
@@ -123,7 +123,7 @@ def changed(scenario: Scenario, change: Change, moments: Mapping[str, Micros] = 
     removed_acts = set(map(_identify_act, removed_steps.values())) - set(map(_identify_act, steps))
     steps = tuple(_stop_waiting(step, removed_acts) for step in steps)
     if any(getattr(step.act, "together", ()) for step in removed_steps.values()):
-        steps = with_joint_sales(steps)
+        steps = add_joint_assignments(steps)
 
     return replace(
         variant,
@@ -156,7 +156,7 @@ def is_awaited(step: Step, scenario: Scenario) -> bool:
 # ---- parsing ------------------------------------------------------------------------------------
 
 
-def change_of(text: str, scenario: Scenario, question: Question, reread: Reread) -> Change:
+def parse_change(text: str, scenario: Scenario, question: Question, reread: Reread) -> Change:
     """Parse one text under this question's `but_for`. Raise `Unplayable` if the change cannot be run.
 
     The scenario must still have its `overrides` and `beside`, so that it can be read again.
@@ -188,7 +188,7 @@ def change_of(text: str, scenario: Scenario, question: Question, reread: Reread)
     if setting == "steps":
         raise Unplayable("E209", "a change names one step by its id", "write it like 'sale.at_office=EM'")
 
-    altered = _read_edited_fields(text, scenario, lambda tree, report: overridden(tree, (text,), report), reread)
+    altered = _read_edited_fields(text, scenario, lambda tree, report: apply_overrides(tree, (text,), report), reread)
     return Change(text, "setting", key=path, value=value, altered=altered)
 
 
@@ -233,7 +233,7 @@ def _parse_removal(text: str, scenario: Scenario, question: Question, reread: Re
                 raise Unplayable("E209", f"the step '{step.id}' cannot be played without '{prerequisite}'", remedy)
 
     removed_ids |= find_impossible_forgeries(scenario, removed_ids)
-    if subject := subject_among(removed_ids, question, scenario):
+    if subject := find_subject_among(removed_ids, question, scenario):
         message = f"the question is about '{subject}', which does not happen without '{truncate(text)}'"
         raise Unplayable("E209", message, "name a step or fault that came before it")
     return Change(text, "without", names, gone=frozenset(removed_ids))
@@ -250,7 +250,7 @@ def _parse_central_database(text: str, office: str, scenario: Scenario, reread: 
         raise Unplayable("E401", f"{truncate(office)} takes no part in this scenario", remedy)
 
     overrides = ("consensus.model=hub", f"consensus.first_leader={office}")
-    altered = _read_edited_fields(text, scenario, lambda tree, report: overridden(tree, overrides, report), reread)
+    altered = _read_edited_fields(text, scenario, lambda tree, report: apply_overrides(tree, overrides, report), reread)
     return Change(text, "central", value=office, altered=altered)
 
 
@@ -323,7 +323,7 @@ def _edit_event_key(
     if value:
         for excluded_key in _EXCLUDED_KEYS.get(keys[0], ()):
             node = _remove_path(node, [excluded_key])
-        return overridden(node, (f"{'.'.join(keys)}={value}",), report)
+        return apply_overrides(node, (f"{'.'.join(keys)}={value}",), report)
 
     if not _has_path(node, keys):
         remedy = f"give it a value: '{event_id}.{truncate(keys[-1])}=...'"
@@ -355,10 +355,10 @@ def _read_edited_fields(text: str, scenario: Scenario, edit: Edit, reread: Rerea
         problem = next(problem for problem in error.problems if problem.severity == "error")
         remedy = problem.note or next(iter(problem.advice), "")
         raise Unplayable(problem.code, f"'{truncate(text)}' cannot be played: {problem.message}", remedy) from None
-    return differences(reread(scenario, None), edited, scenario)
+    return find_changed_fields(reread(scenario, None), edited, scenario)
 
 
-def differences(old: Scenario, new: Scenario, scenario: Scenario) -> dict[str, Any]:
+def find_changed_fields(old: Scenario, new: Scenario, scenario: Scenario) -> dict[str, Any]:
     """Return the fields in which two readings of a file differ, with the values to apply to `scenario`.
 
     `scenario` is that of a run. It keeps its seed, and its randomly drawn faults unless `chaos` has changed.

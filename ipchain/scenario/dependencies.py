@@ -19,7 +19,7 @@ _RIGHT_FIELDS: Final = ("right", "priority_of", "transforms")
 """The fields of an act that name a right."""
 
 
-def steps_named_by(step: Step) -> tuple[str, ...]:
+def list_referenced_steps(step: Step) -> tuple[str, ...]:
     """List the ids of the steps whose certificate, text, entry or motion this step refers to."""
     step_ids = (getattr(step.act, field, "") for field in _STEP_FIELDS)
     return (*filter(None, step_ids), *getattr(step.act, "enrolments", ()))
@@ -27,7 +27,7 @@ def steps_named_by(step: Step) -> tuple[str, ...]:
 
 def find_prerequisites(step: Step, scenario: Scenario) -> Iterator[str]:
     """Yield the ids of the steps that this step names, and of those that file the rights which it names."""
-    yield from steps_named_by(step)
+    yield from list_referenced_steps(step)
     rights = {getattr(step.act, field, "") or "" for field in _RIGHT_FIELDS}
     yield from _find_filings(scenario, rights)
 
@@ -38,16 +38,16 @@ def _find_filings(scenario: Scenario, rights: Collection[str]) -> Iterator[str]:
     return (step.id for step in scenario.steps if step.verb == "register" and step.right in filed_rights)
 
 
-def with_dependants(scenario: Scenario, names: Collection[str]) -> frozenset[str]:
+def include_dependants(scenario: Scenario, names: Collection[str]) -> frozenset[str]:
     """Return the names of these steps, faults and settings, together with all that cannot run without them."""
     removed_ids = {*names, *find_impossible_forgeries(scenario, names)}
-    removed_ids.update(fault.id for fault in scenario.faults if whole_fault(fault, scenario) in names)
+    removed_ids.update(fault.id for fault in scenario.faults if find_written_fault_id(fault, scenario) in names)
     if "governance.emergency" in names:
         removed_ids.update(step.id for step in scenario.steps if step.verb == "refound")
     return frozenset(_add_dependants(scenario, removed_ids))
 
 
-def whole_fault(fault: Fault, scenario: Scenario) -> str:
+def find_written_fault_id(fault: Fault, scenario: Scenario) -> str:
     """Return the id that the fault has in the file. The loader splits a partition of several ledgers into parts."""
     original_id = fault.id.rpartition("-part-")[0]
     is_part = any(sibling.id == original_id and sibling.line == fault.line for sibling in scenario.faults)
@@ -78,7 +78,7 @@ def _add_dependants(scenario: Scenario, ids: set[str]) -> set[str]:
     return ids
 
 
-def subject_among(ids: Collection[str], question: Question, scenario: Scenario) -> str | None:
+def find_subject_among(ids: Collection[str], question: Question, scenario: Scenario) -> str | None:
     """Find the first subject of the question that is among these steps and faults, if any."""
     return next((subject for subject in _find_subjects(question, scenario) if subject in ids), None)
 

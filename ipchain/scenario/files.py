@@ -24,10 +24,10 @@ from msgspec.structs import replace
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.problems import truncate
-from ipchain.register_files.records import MOST_BYTES, data_files, is_data_file
-from ipchain.scenario.yaml.guard import LARGE_SCENARIO
+from ipchain.register_files.records import MAX_REGISTER_BYTES, is_data_file, select_data_files
+from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.structs import replaceable
-from ipchain.suggestions import format_short_list, nearest
+from ipchain.suggestions import find_nearest_word, format_short_list
 
 SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""
@@ -38,7 +38,7 @@ LARGE: Final = "large/"
 """The group of the shipped scenarios that take minutes. They run only when requested by name."""
 
 
-def shipped(kind: Literal["cases", "nodes", "scenarios"]) -> Traversable:
+def find_shipped_folder(kind: Literal["cases", "nodes", "scenarios"]) -> Traversable:
     """Find a folder of shipped data: inside the installed package, or at the root of a checkout."""
     packaged_folder = files("ipchain") / "shipped" / kind
     if packaged_folder.is_dir():
@@ -46,20 +46,20 @@ def shipped(kind: Literal["cases", "nodes", "scenarios"]) -> Traversable:
     return Path(__file__).parents[2] / kind
 
 
-def shipped_scenarios(*, with_large: bool = False) -> tuple[tuple[str, Traversable], ...]:
+def list_shipped_scenarios(*, with_large: bool = False) -> tuple[tuple[str, Traversable], ...]:
     """List the shipped scenarios as (`group/name`, file), sorted by name. Names are unique across groups."""
     scenarios = _list_shipped("scenarios", SUFFIX)
     return tuple((name, file) for name, file in scenarios if with_large or not name.startswith(LARGE))
 
 
-def indexed(names: Iterable[str]) -> dict[str, str]:
+def order_by_index(names: Iterable[str]) -> dict[str, str]:
     """Order these `group/name`s as in `scenarios/README.md`, and map each to its topic.
 
     The topic is the heading above its table in that index, or else its group.
     """
     topics: dict[str, str] = {}
     heading = ""
-    for line in (shipped("scenarios") / "README.md").read_text(encoding="utf-8").splitlines():
+    for line in (find_shipped_folder("scenarios") / "README.md").read_text(encoding="utf-8").splitlines():
         if line.startswith("## "):
             heading = "-".join(line.lower().split()[1:])
         for name in re.findall(r"\]\(([\w/-]+)\.\w+\.yaml\)", line):
@@ -69,18 +69,20 @@ def indexed(names: Iterable[str]) -> dict[str, str]:
     return {name: topics.get(name) or groups[name] for name in (*topics, *groups) if name in groups}
 
 
-def shipped_cases() -> tuple[tuple[str, Traversable], ...]:
+def list_shipped_cases() -> tuple[tuple[str, Traversable], ...]:
     """List the worked legal cases as (`group/name`, file), sorted by name. No scenario or other case shares a name."""
     return _list_shipped("cases", SUFFIX)
 
 
-def shipped_needs() -> tuple[tuple[str, Traversable], ...]:
+def list_shipped_needs() -> tuple[tuple[str, Traversable], ...]:
     """List the shipped needs files as (`group/name`, file), sorted by name. No scenario has the same name."""
     return _list_shipped("scenarios", NEEDS_SUFFIX)
 
 
 def _list_shipped(kind: Literal["cases", "scenarios"], suffix: str) -> tuple[tuple[str, Traversable], ...]:
-    return tuple(sorted(_walk_scenarios(shipped(kind), "", suffix), key=lambda name_and_file: name_and_file[0]))
+    return tuple(
+        sorted(_walk_scenarios(find_shipped_folder(kind), "", suffix), key=lambda name_and_file: name_and_file[0])
+    )
 
 
 def _walk_scenarios(folder: Traversable, prefix: str, suffix: str) -> Iterator[tuple[str, Traversable]]:
@@ -106,7 +108,7 @@ class NotReadable(Exception):
     """A file that a scenario refers to cannot be read. The message says why."""
 
 
-Neighbour = Callable[[str], bytes]
+FileReader = Callable[[str], bytes]
 """Reads a file that a scenario refers to, by the name that the scenario gives. Raises NotReadable."""
 
 
@@ -146,20 +148,20 @@ class ScenarioSource(Struct, frozen=True):
     name: str
     path: str
     raw: bytes
-    neighbour: Neighbour
+    neighbour: FileReader
     folder: Callable[[str], tuple[str, ...]] = lambda _: ()
     code: CodeAccess = NO_CODE
     reads_holdings: bool = True
     stored_registers: bytes = b""
 
 
-def data_files_in(folder: Path) -> tuple[str, ...]:
+def list_data_files(folder: Path) -> tuple[str, ...]:
     """List the data files in a folder and below, as sorted relative paths. Links to folders are not followed."""
     paths = (Path(parent, name) for parent, _, names in os.walk(folder) for name in names)
-    return data_files(path.relative_to(folder).as_posix() for path in paths)
+    return select_data_files(path.relative_to(folder).as_posix() for path in paths)
 
 
-def find(name_or_path: str | Path) -> ScenarioSource:
+def find_scenario(name_or_path: str | Path) -> ScenarioSource:
     """Find the scenario file with this path or name. Raises UsageError, with the closest name, if there is none."""
     query = os.fspath(name_or_path)
     if "\0" in query or not query.strip():
@@ -171,9 +173,11 @@ def find(name_or_path: str | Path) -> ScenarioSource:
     if _is_file(path):
         folder = path.parent
         raw = _read_limited(path)
-        return ScenarioSource(short_name(path.name), query, raw, _make_file_reader(folder), _make_folder_lister(folder))
+        return ScenarioSource(
+            strip_scenario_suffix(path.name), query, raw, _make_file_reader(folder), _make_folder_lister(folder)
+        )
 
-    scenarios = shipped_scenarios(with_large=True)
+    scenarios = list_shipped_scenarios(with_large=True)
     matches = [(full_name, file) for full_name, file in scenarios if query in {full_name, _strip_group(full_name)}]
     if len(matches) > 1:
         full_names = format_short_list(full_name for full_name, _ in matches)
@@ -185,9 +189,9 @@ def find(name_or_path: str | Path) -> ScenarioSource:
         for suffix in (SUFFIX, NEEDS_SUFFIX):
             path_with_suffix = path.with_name(path.name + suffix)
             if _is_file(path_with_suffix):
-                return find(path_with_suffix)
+                return find_scenario(path_with_suffix)
 
-    cases_and_needs = (*shipped_cases(), *shipped_needs())
+    cases_and_needs = (*list_shipped_cases(), *list_shipped_needs())
     for full_name, file in cases_and_needs:
         if query in {full_name, _strip_group(full_name)}:
             return _open_shipped(full_name, file)
@@ -196,7 +200,7 @@ def find(name_or_path: str | Path) -> ScenarioSource:
         raise UsageError(f"'{truncate(query)}' is a folder; name one scenario in it")
     scenario_names = [_strip_group(full_name) for full_name, _ in scenarios]
     other_names = [_strip_group(full_name) for full_name, _ in cases_and_needs]
-    closest = nearest(short_name(path.name), [*scenario_names, *other_names])
+    closest = find_nearest_word(strip_scenario_suffix(path.name), [*scenario_names, *other_names])
     hint = f"did you mean '{closest}'?" if closest else f"shipped scenarios: {format_short_list(scenario_names)}"
     noun = "file" if path.suffix in {".yaml", ".yml"} or len(path.parts) > 2 else "scenario"
     raise UsageError(f"there is no {noun} '{truncate(query)}'; {hint}")
@@ -210,23 +214,29 @@ def _open_shipped(full_name: str, file: Traversable) -> ScenarioSource:
     return ScenarioSource(_strip_group(full_name), full_name, file.read_bytes(), _make_shipped_reader(full_name))
 
 
-def is_needs(source: ScenarioSource) -> bool:
+def is_needs_file(source: ScenarioSource) -> bool:
     """Return whether this is a needs file: by its suffix, or because it has the key `filings` and not `offices`."""
     text = source.raw.replace(b"\0", b"")
     keys = set(re.findall(rb"(?m)^(?:\xef\xbb\xbf|\xff\xfe)?(filings|offices) *:", text))
     return source.path.endswith(NEEDS_SUFFIX) or keys == {b"filings"}
 
 
-IN_CODE: Final = "scenario.yaml"
+GENERATED_SCENARIO_PATH: Final = "scenario.yaml"
 """The path of a scenario that a program generated. Its run folder stores it under this name."""
 
 
-def in_code(raw: bytes) -> ScenarioSource:
+def make_source_from_code(raw: bytes) -> ScenarioSource:
     """Wrap a generated scenario text. Files that it refers to are read from the working folder."""
-    return ScenarioSource(short_name(IN_CODE), IN_CODE, raw, _make_file_reader(Path()), _make_folder_lister(Path()))
+    return ScenarioSource(
+        strip_scenario_suffix(GENERATED_SCENARIO_PATH),
+        GENERATED_SCENARIO_PATH,
+        raw,
+        _make_file_reader(Path()),
+        _make_folder_lister(Path()),
+    )
 
 
-def short_name(file_name: str) -> str:
+def strip_scenario_suffix(file_name: str) -> str:
     """Remove the suffix from a file name: `cable-cut.ipchain.yaml` gives `cable-cut`."""
     for suffix in (SUFFIX, NEEDS_SUFFIX, ".yaml", ".yml", ".json"):
         if file_name.endswith(suffix) and file_name != suffix:
@@ -234,7 +244,7 @@ def short_name(file_name: str) -> str:
     return file_name
 
 
-def recording(reader: Neighbour, contents_by_name: dict[str, bytes]) -> Neighbour:
+def record_reads(reader: FileReader, contents_by_name: dict[str, bytes]) -> FileReader:
     """Wrap a reader so that it stores every file that it reads in `contents_by_name`."""
 
     def read_and_record(name: str) -> bytes:
@@ -261,7 +271,7 @@ class ScenarioText(Struct, frozen=True):
     """The parsed records that a run has stored (`data.parsed_registers`). They stand in for its register files."""
 
 
-def from_text(text: ScenarioText) -> ScenarioSource:
+def make_source_from_text(text: ScenarioText) -> ScenarioSource:
     """Wrap a scenario's inputs in memory. Files that it refers to are read from `text.beside`."""
     contents_by_name = dict(text.beside)
 
@@ -272,31 +282,31 @@ def from_text(text: ScenarioText) -> ScenarioSource:
         return contents_by_name[name]
 
     def list_folder(folder: str) -> tuple[str, ...]:
-        return data_files(name for name in contents_by_name if name.startswith(f"{folder}/"))
+        return select_data_files(name for name in contents_by_name if name.startswith(f"{folder}/"))
 
     source = ScenarioSource(
         text.name, text.path, text.source, read_file, list_folder, NO_CODE, text.reads_holdings, text.stored_registers
     )
-    return with_code(source, text.code)
+    return apply_code_access(source, text.code)
 
 
-def in_memory(name: str, source: bytes, attached: Mapping[str, bytes]) -> ScenarioSource:
+def make_source_in_memory(name: str, source: bytes, attached: Mapping[str, bytes]) -> ScenarioSource:
     """Wrap a scenario text that can refer only to the attached files. Raises UsageError for an unsafe name."""
-    scenario_name = short_name(name)
+    scenario_name = strip_scenario_suffix(name)
     if "/" in name or not is_file_name(name):
         raise UsageError(f"'{truncate(name)}' is no name of a file; write one such as 'cable-cut'")
     for file in attached:
         try:
-            checked_parts(file)
+            split_safe_path(file)
         except NotReadable as error:
             raise UsageError(str(error)) from None
     path = name + SUFFIX if scenario_name == name else name
-    return from_text(
+    return make_source_from_text(
         ScenarioText(scenario_name, path, source, tuple(attached.items()), code=CodeAccess(reads_disk=False))
     )
 
 
-def with_code(source: ScenarioSource, code: CodeAccess, overrides: Sequence[str] = ()) -> ScenarioSource:
+def apply_code_access(source: ScenarioSource, code: CodeAccess, overrides: Sequence[str] = ()) -> ScenarioSource:
     """Give the source this permission to run code, and let it read the Python files that the caller passed in.
 
     A Python file that an override names is read from the working folder, and so are those in its folder and below.
@@ -316,7 +326,7 @@ def with_code(source: ScenarioSource, code: CodeAccess, overrides: Sequence[str]
     return replace(source, neighbour=read_file, code=code)
 
 
-def no_neighbour(name: str) -> bytes:
+def refuse_referenced_file(name: str) -> bytes:
     """Refuse to read any file. This is the reader of a scenario text that has no folder."""
     raise NotReadable(f"'{truncate(name)}' cannot be found from a text without a folder")
 
@@ -327,7 +337,7 @@ def is_file_name(name: str) -> bool:
     return is_visible and len(name.encode()) <= 255 and not _UNPORTABLE_NAME.fullmatch(name)
 
 
-def checked_parts(name: str) -> tuple[str, ...]:
+def split_safe_path(name: str) -> tuple[str, ...]:
     """Split a relative path that stays inside its folder. Raises NotReadable for any other path."""
     parts = tuple(name.split("/"))
     if len(parts) > _MAX_PATH_PARTS or _HIDDEN_OR_EXPANDED.match(name) or not all(parts):
@@ -337,17 +347,17 @@ def checked_parts(name: str) -> tuple[str, ...]:
     return parts
 
 
-def _make_file_reader(folder: Path) -> Neighbour:
+def _make_file_reader(folder: Path) -> FileReader:
     """Make a reader for the regular files in this folder and below."""
 
     def read(name: str) -> bytes:
         root = folder.resolve()
-        path = root.joinpath(*checked_parts(name)).resolve()
+        path = root.joinpath(*split_safe_path(name)).resolve()
         if not path.is_relative_to(root):
             raise NotReadable(f"'{truncate(name)}' leads out of this scenario's folder")
         if not _is_file(path):
             raise NotReadable(f"there is no file '{truncate(name)}' in this scenario's folder")
-        max_bytes = MOST_BYTES if is_data_file(name) else LARGE_SCENARIO.size_bytes
+        max_bytes = MAX_REGISTER_BYTES if is_data_file(name) else LARGE_SCENARIO_LIMITS.size_bytes
         if path.stat().st_size > max_bytes:
             raise NotReadable(f"'{truncate(name)}' is larger than {max_bytes >> 20} MiB")
         return _read_limited(path, max_bytes)
@@ -359,21 +369,23 @@ def _make_folder_lister(folder: Path) -> Callable[[str], tuple[str, ...]]:
     """Make a function that lists the data files in a subfolder of this folder."""
 
     def list_folder(name: str) -> tuple[str, ...]:
-        path = folder.joinpath(*checked_parts(name)).resolve()
+        path = folder.joinpath(*split_safe_path(name)).resolve()
         if not path.is_relative_to(folder.resolve()) or not _is_folder(path):
             return ()
-        return tuple(f"{name}/{file_name}" for file_name in data_files_in(path))
+        return tuple(f"{name}/{file_name}" for file_name in list_data_files(path))
 
     return list_folder
 
 
-def _make_shipped_reader(full_name: str) -> Neighbour:
+def _make_shipped_reader(full_name: str) -> FileReader:
     """Make a reader for the shipped files in the group of the scenario `group/name`."""
 
     def read(name: str) -> bytes:
-        parts = (*full_name.split("/")[:-1], *checked_parts(name))
+        parts = (*full_name.split("/")[:-1], *split_safe_path(name))
         path = "/".join(parts)
-        file = shipped("scenarios").joinpath(path if is_data_file(path) else path.removesuffix(SUFFIX) + SUFFIX)
+        file = find_shipped_folder("scenarios").joinpath(
+            path if is_data_file(path) else path.removesuffix(SUFFIX) + SUFFIX
+        )
         if not file.is_file():
             raise NotReadable(f"there is no shipped file '{truncate(name)}' beside this one")
         return file.read_bytes()
@@ -410,7 +422,7 @@ def _is_folder(path: Path) -> bool:
         return False
 
 
-def _read_limited(path: Path, max_bytes: int = LARGE_SCENARIO.size_bytes) -> bytes:
+def _read_limited(path: Path, max_bytes: int = LARGE_SCENARIO_LIMITS.size_bytes) -> bytes:
     """Read at most one byte more than the limit, so that the size check can refuse a file without reading all of it."""
     try:
         with path.open("rb") as file:

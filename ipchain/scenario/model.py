@@ -17,7 +17,8 @@ from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.data.offices import OfficeProfile, Party
 from ipchain.scenario.data.parsed_registers import ParsedRegister
 from ipchain.scenario.files import NO_CODE, CodeAccess
-from ipchain.scenario.sections.comparison import CellCoordinates, ComparisonPlan
+from ipchain.scenario.sections.cells import CellCoordinates
+from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.costs import ClientLine, Costs, SignatureSizes
 from ipchain.scenario.sections.expectations import (
@@ -93,7 +94,7 @@ class Scenario:
     code: CodeAccess = NO_CODE
     """The permission to run plugin code, which also applies when the scenario is loaded again."""
     compare: ComparisonPlan | None = None
-    """The comparison plan. If it is set, this is the baseline; `loader.cells_of` gives all cells."""
+    """The comparison plan. If it is set, this is the baseline; `loader.load_all_cells` gives all cells."""
     cell: CellCoordinates = ()
     """Which cell of a comparison this is; empty for a scenario that stands by itself."""
     ledgers: tuple[Ledger, ...] = ()

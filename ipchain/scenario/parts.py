@@ -10,60 +10,61 @@ from fractions import Fraction
 
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
-from ipchain.rights.law import law_in, laws_of, without_kinds
+from ipchain.rights.law import build_office_laws, clear_kinds_of_courts, parse_law_version
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.neighbours import ALONE, Neighbours
-from ipchain.scenario.data.law_editions import adopted_profiles
+from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
+from ipchain.scenario.data.law_editions import load_adopted_profiles
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.consensus import Consensus
-from ipchain.scenario.sections.expectations import LINK_GUARANTEES, Always, Expectation, Limit, Outcome
+from ipchain.scenario.sections.expectations import Always, Expectation, Limit, Outcome
 from ipchain.scenario.sections.governance import Governance
-from ipchain.scenario.sections.ledgers import Ledger, LedgerLink, link_between
-from ipchain.scenario.sections.metric_words import PAID
+from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
+from ipchain.scenario.sections.ledgers import Ledger, LedgerLink, find_link_between
+from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.scenario.sections.steps import Extend, Load, Move, Recognise, Step
-from ipchain.scenario.unsupported import refuse_for_real_offices as refuse_for_real_offices  # noqa: PLC0414 - moved
-from ipchain.scenario.unsupported import refuse_signature_sizes as refuse_signature_sizes  # noqa: PLC0414 - moved
-from ipchain.scenario.unsupported import refuse_simulated_only as refuse_simulated_only  # noqa: PLC0414 - moved
-from ipchain.sentences.models import model_promise, who_orders
+from ipchain.sentences.models import describe_fault_tolerance as model_promise
+from ipchain.sentences.models import describe_validator_caution
 from ipchain.sentences.sentence import Sentence
 
 
-def ledgers_of(scenario: Scenario) -> tuple[Scenario, ...]:
+def split_by_ledger(scenario: Scenario) -> tuple[Scenario, ...]:
     """Build the scenario of each ledger, in file order. A scenario without `ledgers` is its own only part."""
     return tuple(_build_ledger_scenario(scenario, ledger) for ledger in scenario.ledgers) or (scenario,)
 
 
-def after_refounding(scenario: Scenario, founder: OfficeId, members: tuple[OfficeId, ...]) -> Scenario:
+def apply_refounding(scenario: Scenario, founder: OfficeId, members: tuple[OfficeId, ...]) -> Scenario:
     """Return the scenario with the consensus of a refounded ledger. The `founder` leads first, or is the hub."""
     settings = replace(scenario.consensus.settings, first_leader=founder)
     return replace(scenario, consensus=replace(scenario.consensus, settings=settings, members=members))
 
 
-def models_of(scenario: Scenario) -> str:
+def format_consensus_models(scenario: Scenario) -> str:
     """Name the consensus model, or that of each of several ledgers, as in `authority+raft`."""
     return "+".join(ledger.consensus.name for ledger in scenario.ledgers) or scenario.consensus.name
 
 
-def ledger_promise(consensus: Consensus, governance: Governance) -> Sentence:
+def describe_fault_tolerance(consensus: Consensus, governance: Governance) -> Sentence:
     """Describe the faults that the consensus model of one ledger tolerates."""
     return model_promise(consensus.name, len(consensus.members), len(governance.constitution.other_members))
 
 
-def validators_in_words(part: Scenario) -> tuple[Sentence, ...]:
+def describe_validators(part: Scenario) -> tuple[Sentence, ...]:
     """Describe which offices are the validators of this ledger. The result is empty if all members are."""
     non_validator_count = len(part.governance.constitution.other_members)
     if not non_validator_count:
         return ()
-    return (who_orders(part.consensus.members, non_validator_count),)
+    return (describe_validator_caution(part.consensus.members, non_validator_count),)
 
 
-def promise_of_models(scenario: Scenario) -> str:
+def describe_tolerance_by_ledger(scenario: Scenario) -> str:
     """Describe the faults that the consensus model tolerates at its number of offices, in one sentence per ledger."""
-    promises = {part.ledger: ledger_promise(part.consensus, part.governance) for part in ledgers_of(scenario)}
+    promises = {
+        part.ledger: describe_fault_tolerance(part.consensus, part.governance) for part in split_by_ledger(scenario)
+    }
     return " ".join(f"{name}: {promise}" if scenario.ledgers else promise for name, promise in promises.items())
 
 
-def link_guarantees(scenario: Scenario) -> tuple[str, ...]:
+def list_link_guarantees(scenario: Scenario) -> tuple[str, ...]:
     """List the built-in guarantees across ledgers, without those for a feature that the scenario does not use."""
     has_follower = any(link.follows for link in scenario.links)
     recognises_decision = any(isinstance(step.act, Recognise) and step.act.decision_of for step in scenario.steps)
@@ -71,7 +72,7 @@ def link_guarantees(scenario: Scenario) -> tuple[str, ...]:
         "follows-by-its-test": has_follower or recognises_decision,
         "revoked-everywhere": bool(scenario.registry),
         "one-identifier": bool(scenario.registry),
-        "same-record": bool(scenario.whole.links and law_of_2027(scenario.whole)),
+        "same-record": bool(scenario.whole.links and find_shared_records_law(scenario.whole)),
     }
     return tuple(name for name in LINK_GUARANTEES if scenario.ledgers and is_applicable.get(name, True))
 
@@ -82,61 +83,64 @@ def is_judged_on(expectation: Expectation, ledger: str) -> bool:
     if isinstance(check, Always) and not expectation.ledger:
         return check.guarantee not in LINK_GUARANTEES
     if isinstance(check, Limit) and not expectation.ledger:
-        return check.metric in PAID
+        return check.metric in OFFICE_COST_METRICS
     return expectation.ledger == ledger and not isinstance(check, Outcome)
 
 
-def publishes(scenario: Scenario) -> bool:
+def shares_records(scenario: Scenario) -> bool:
     """Return whether the scenario's links publish the items of each record, as they do since the edition 2027-01."""
     return bool(scenario.whole.links) and clauses.SHARED_RECORDS.is_in(scenario.law)
 
 
-def law_of_2027(scenario: Scenario) -> str:
+def find_shared_records_law(scenario: Scenario) -> str:
     """Find the first law with shared records (edition 2027-01): the scenario's own, or one that a motion proposes.
 
     The result is empty if there is none.
     """
-    laws = (scenario.law, *(law_in(step.proposed_version) for step in scenario.steps))
+    laws = (scenario.law, *(parse_law_version(step.proposed_version) for step in scenario.steps))
     return next(filter(clauses.SHARED_RECORDS.is_in, laws), "")
 
 
-def link_to(scenario: Scenario, ledger: str, office: OfficeId) -> LedgerLink | None:
+def find_link_to_office(scenario: Scenario, ledger: str, office: OfficeId) -> LedgerLink | None:
     """Find a link from this ledger to one of the office's ledgers. The identity registry is the last choice."""
     office_ledgers = [candidate.name for candidate in scenario.ledgers if office in candidate.offices]
     registry = scenario.registry
     for peer in sorted(office_ledgers, key=lambda name: name == registry):
-        if link := link_between(scenario.links, ledger, peer):
+        if link := find_link_between(scenario.links, ledger, peer):
             return link
     return None
 
 
-def hearing_deposits(links: Sequence[LedgerLink], ledger: str) -> list[str]:
+def list_ledgers_sharing_deposits(links: Sequence[LedgerLink], ledger: str) -> list[str]:
     """List this ledger and all that its deposits reach over links, the nearest first."""
     reached = [ledger]
     for current in reached:  # breadth-first: the list grows during the loop
-        peers = (link.peer_of(current) for link in links if current in link.between and "deposits" in link.shares)
+        peers = (link.get_peer(current) for link in links if current in link.between and "deposits" in link.shares)
         reached += [peer for peer in peers if peer not in reached]
     return reached
 
 
-def neighbours_of(part: Scenario) -> Neighbours:
-    """Build what the offices of one ledger know about the other ledgers. It is `ALONE` if no records are shared."""
+def build_neighbours(part: Scenario) -> Neighbours:
+    """Build what the offices of one ledger know about the other ledgers.
+
+    It is `NO_NEIGHBOURS` if no records are shared.
+    """
     scenario = part.whole
     if not part.ledger or not scenario.links:
-        return ALONE
-    law = law_of_2027(scenario)
+        return NO_NEIGHBOURS
+    law = find_shared_records_law(scenario)
     if not law:
-        return ALONE
+        return NO_NEIGHBOURS
 
     local_offices = {office.code for office in part.offices}
     profiles_abroad = {office.code: office.legal for office in scenario.offices if office.code not in local_offices}
-    if publishes(part):
+    if shares_records(part):
         return _build_neighbours_with(part, profiles_abroad)
 
     # Records are shared only once a motion has adopted the newer law.
-    later_profiles = adopted_profiles(f"law {law}", profiles_abroad)
+    later_profiles = load_adopted_profiles(f"law {law}", profiles_abroad)
     if later_profiles is None:
-        return ALONE
+        return NO_NEIGHBOURS
     return Neighbours(later=_build_neighbours_with(part, later_profiles))
 
 
@@ -144,20 +148,20 @@ def _build_neighbours_with(part: Scenario, profiles: Mapping[OfficeId, LegalProf
     scenario = part.whole
     link_ids = {}
     for office in profiles:
-        if link := link_to(scenario, part.ledger, office):
+        if link := find_link_to_office(scenario, part.ledger, office):
             link_ids[office] = link.id
 
     return Neighbours(
         here=part.ledger,
         seats={ledger.name: ledger.offices for ledger in scenario.ledgers},
         profiles=profiles,
-        laws=without_kinds(laws_of(profiles), scenario.courts),
+        laws=clear_kinds_of_courts(build_office_laws(profiles), scenario.courts),
         link_to=link_ids,
         shares={link.id: link.shares for link in scenario.links if part.ledger in link.between},
     )
 
 
-def offices_abroad(step: Step, scenario: Scenario) -> tuple[OfficeId, ...]:
+def list_offices_abroad(step: Step, scenario: Scenario) -> tuple[OfficeId, ...]:
     """List the offices of other ledgers to which a step sends a packet. Empty if the step stays on its ledger."""
     if isinstance(step.act, Recognise):
         return (step.act.at_office,)
@@ -169,17 +173,17 @@ def offices_abroad(step: Step, scenario: Scenario) -> tuple[OfficeId, ...]:
     return tuple(office for office in dict.fromkeys(step.act.to) if office not in local_offices)
 
 
-def local_part(step: Step, scenario: Scenario) -> Step | None:
+def extract_local_step(step: Step, scenario: Scenario) -> Step | None:
     """Return the part of a step that its own ledger executes, or None if all of it takes place abroad.
 
     Before the edition 2027-01, an extension to both local offices and offices abroad leaves a separate local step.
     """
-    abroad = offices_abroad(step, scenario)
+    abroad = list_offices_abroad(step, scenario)
     if not abroad:
         return step
     if not isinstance(step.act, Extend):
         return None
-    if publishes(scenario):
+    if shares_records(scenario):
         return step
 
     local_offices = tuple(office for office in step.act.to if office not in abroad)
@@ -211,7 +215,7 @@ def _build_ledger_scenario(scenario: Scenario, ledger: Ledger) -> Scenario:
     """Restrict the scenario to the offices, events and expectations of one ledger."""
     name = ledger.name
     network_links = tuple(link for link in scenario.network.links if {link.first, link.second} <= set(ledger.offices))
-    local_steps = (local_part(step, scenario) for step in scenario.steps if step.ledger == name)
+    local_steps = (extract_local_step(step, scenario) for step in scenario.steps if step.ledger == name)
     local_loads = (_extract_local_load(load, scenario, name) for load in scenario.load)
 
     witness = None

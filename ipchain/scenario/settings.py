@@ -15,9 +15,9 @@ from ipchain.scenario.sections.ledgers import LINK
 from ipchain.scenario.sections.network import NETWORK
 from ipchain.scenario.sections.top_level import HEADER, OFFICE, TOP
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.writing import Data, one_line
+from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 
-Path = tuple[str | int, ...]
+KeyPath = tuple[str | int, ...]
 """The mapping keys and list indexes that lead from the top of a file to a value."""
 
 _GROUPS: Final = {"consensus": CONSENSUS, "governance": GOVERNANCE, "network": NETWORK}
@@ -40,7 +40,7 @@ class Setting(NamedTuple):
     """
 
     name: str
-    path: Path
+    path: KeyPath
     key: Key
     node: Node
     default: str
@@ -50,20 +50,20 @@ class Setting(NamedTuple):
     @property
     def is_default(self) -> bool:
         """Whether the file only repeats the default."""
-        data = data_of(self.node)
-        return data in (self.default, {"model": self.default}) or one_line(data) == self.default
+        data = strip_positions(self.node)
+        return data in (self.default, {"model": self.default}) or format_inline_yaml(data) == self.default
 
 
-def data_of(node: Node) -> Data:
+def strip_positions(node: Node) -> YamlData:
     """Convert a YAML node to plain dicts, lists and strings."""
     if isinstance(node, MapNode):
-        return {entry.key.text: data_of(entry.value) for entry in node.entries}
+        return {entry.key.text: strip_positions(entry.value) for entry in node.entries}
     if isinstance(node, ListNode):
-        return [data_of(item) for item in node.items]
+        return [strip_positions(item) for item in node.items]
     return node.text
 
 
-def written_settings(tree: MapNode) -> Iterator[Setting]:
+def iter_written_settings(tree: MapNode) -> Iterator[Setting]:
     """Yield the top-level settings in file order, and then those of the offices, ledgers and links."""
     yield from _iter_top_level_settings(tree)
     yield from _iter_office_settings(tree)
@@ -72,7 +72,7 @@ def written_settings(tree: MapNode) -> Iterator[Setting]:
 
 
 def _iter_top_level_settings(tree: MapNode) -> Iterator[Setting]:
-    for name, node in _entries(tree):
+    for name, node in _list_entries(tree):
         if name in _GROUPS:
             yield from _iter_group_settings((name,), node, _GROUPS[name])
             continue
@@ -83,16 +83,16 @@ def _iter_top_level_settings(tree: MapNode) -> Iterator[Setting]:
 
 
 def _iter_office_settings(tree: MapNode) -> Iterator[Setting]:
-    for code, office in _entries(tree.get("offices")):
-        for name, node in _entries(office):
+    for code, office in _list_entries(tree.get("offices")):
+        for name, node in _list_entries(office):
             key = OFFICE.field(name)
             if key and name in _OFFICE_SETTINGS:
                 yield Setting(f"offices.{code}.{name}", ("offices", code, name), key, node, key.default, of=code)
 
 
 def _iter_ledger_settings(tree: MapNode) -> Iterator[Setting]:
-    for ledger, details in _entries(tree.get("ledgers")):
-        for name, node in _entries(details):
+    for ledger, details in _list_entries(tree.get("ledgers")):
+        for name, node in _list_entries(details):
             if name in _GROUPS:
                 for setting in _iter_group_settings(("ledgers", ledger, name), node, _GROUPS[name]):
                     yield setting._replace(of=ledger)
@@ -103,9 +103,9 @@ def _iter_link_settings(tree: MapNode) -> Iterator[Setting]:
     if not isinstance(links, ListNode):
         return
     for index, link in enumerate(links.items):
-        id_node = dict(_entries(link)).get("id")
+        id_node = dict(_list_entries(link)).get("id")
         link_id = id_node.text if isinstance(id_node, ScalarNode) else f"link-{index + 1}"
-        for name, node in _entries(link):
+        for name, node in _list_entries(link):
             key = LINK.field(name)
             if key and name not in _NON_SETTING_LINK_KEYS:
                 needs = f"links.{link_id}.proof" if name in _NOTARY_SETTINGS else ""
@@ -120,28 +120,28 @@ def _iter_group_settings(path: tuple[str, ...], node: Node, group: Group) -> Ite
     if isinstance(node, ScalarNode):
         yield Setting(model_setting, path, model_key, node, model_key.default)
 
-    for name, value in _entries(node):
+    for name, value in _list_entries(node):
         if key := group.field(name):
             needs = model_setting if key.models and model_key.default not in key.models else ""
             yield Setting(f"{prefix}.{name}", (*path, name), key, value, key.default, needs=needs)
 
 
-def _entries(node: Node | None) -> list[tuple[str, Node]]:
+def _list_entries(node: Node | None) -> list[tuple[str, Node]]:
     """List the keys and values of a mapping. Any other node has none."""
     if not isinstance(node, MapNode):
         return []
     return [(entry.key.text, entry.value) for entry in node.entries]
 
 
-def without_settings(tree: MapNode, names: Sequence[str]) -> MapNode:
+def remove_settings(tree: MapNode, names: Sequence[str]) -> MapNode:
     """Return the tree without the named settings, and without the settings that need them."""
-    paths = [setting.path for setting in written_settings(tree) if setting.name in names or setting.needs in names]
+    paths = [setting.path for setting in iter_written_settings(tree) if setting.name in names or setting.needs in names]
     for path in paths:
         tree = _remove_key(tree, path)
     return tree
 
 
-def _remove_key(node: MapNode, path: Path) -> MapNode:
+def _remove_key(node: MapNode, path: KeyPath) -> MapNode:
     """Return a copy of the mapping without the key at the end of the path."""
     entries = []
     for entry in node.entries:
@@ -152,7 +152,7 @@ def _remove_key(node: MapNode, path: Path) -> MapNode:
     return MapNode(node.spot, tuple(entries))
 
 
-def _remove_nested_key(node: Node, path: Path) -> Node:
+def _remove_nested_key(node: Node, path: KeyPath) -> Node:
     """Remove a key from a mapping, or from the list item whose index begins the path."""
     if isinstance(node, MapNode):
         return _remove_key(node, path)

@@ -14,19 +14,20 @@ from typing import Final
 from msgspec import structs
 
 from ipchain.problems import truncate
-from ipchain.scenario.changes import Change, changed, subject_among, whole_fault, with_dependants
-from ipchain.scenario.checking.questions import checked_guarantees
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.changes import Change, apply_change
+from ipchain.scenario.checking.questions import list_checked_guarantees
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.dependencies import find_subject_among, find_written_fault_id, include_dependants
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
-from ipchain.scenario.reading.repair import repaired_tree
+from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import Load, Step, with_ids
+from ipchain.scenario.sections.steps import Load, Step, assign_ids
 from ipchain.scenario.sections.top_level import SWITCHED_OFF
-from ipchain.scenario.settings import Path, without_settings, written_settings
+from ipchain.scenario.settings import KeyPath, iter_written_settings, remove_settings
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.suggestions import did_you_mean, format_short_list
 
@@ -34,14 +35,14 @@ _SWITCHABLE_LISTS: Final = ("steps", "faults", "load")
 _CHECKS_FOR_QUESTIONS: Final = frozenset({"always", "violates", "confidential"})
 
 
-def switched_tree(tree: MapNode) -> MapNode:
+def remove_switched_off_settings(tree: MapNode) -> MapNode:
     """Remove the switched-off settings from the YAML tree, and the expectations that this may have made invalid."""
     names = [node.text for node in _get_list_items(tree.get(SWITCHED_OFF.key)) if isinstance(node, ScalarNode)]
     if not names:
         return tree
 
     item_ids = _collect_written_ids(tree)
-    tree = without_settings(tree, [name for name in names if name not in item_ids])
+    tree = remove_settings(tree, [name for name in names if name not in item_ids])
     # An expectation may supply the question, or name the imported right that the question is about.
     if tree.get("ask") is None or tree.get("holdings") is not None:
         return tree
@@ -84,27 +85,27 @@ def _get_list_items(node: Node | None) -> Sequence[Node]:
     return node.items if isinstance(node, ListNode) else ()
 
 
-def row_ids(scenario: Scenario) -> list[str]:
+def list_switchable_ids(scenario: Scenario) -> list[str]:
     """List the ids of the steps, faults and loads that can be switched off."""
     return [item.id for items in (scenario.steps, scenario.faults, scenario.chaos, scenario.load) for item in items]
 
 
-def written_faults(scenario: Scenario) -> list[Fault]:
+def list_written_faults(scenario: Scenario) -> list[Fault]:
     """List one `Fault` for each fault in the file, even for a partition that the loader split by ledger."""
-    return [fault for fault in scenario.faults if whole_fault(fault, scenario) == fault.id]
+    return [fault for fault in scenario.faults if find_written_fault_id(fault, scenario) == fault.id]
 
 
-def row_paths(scenario: Scenario) -> dict[str, Path]:
+def locate_switchable_items(scenario: Scenario) -> dict[str, KeyPath]:
     """Find the path of each step, fault, load and setting in the scenario's own file, by id or name."""
-    tree = repaired_tree(scenario.source, scenario.path, allow_large=True).tree
+    tree = parse_with_repairs(scenario.source, scenario.path, allow_large=True).tree
     assert isinstance(tree, MapNode), tree
-    paths = {setting.name: setting.path for setting in written_settings(tree)}
+    paths = {setting.name: setting.path for setting in iter_written_settings(tree)}
 
     # An item without a written id has a generated one. To find it, walk the parsed items in step with the file.
     complete_scenario = scenario.written or scenario
     parsed_items: dict[str, Iterator[Step | Fault | Load]] = {
         "steps": iter(complete_scenario.steps),
-        "faults": iter(written_faults(complete_scenario)),
+        "faults": iter(list_written_faults(complete_scenario)),
         "load": iter(complete_scenario.load),
     }
     parsed_chaos = iter(complete_scenario.chaos)
@@ -120,23 +121,23 @@ def row_paths(scenario: Scenario) -> dict[str, Path]:
     return paths
 
 
-def steps_played(top: ParsedMapping, complete_scenario: Scenario) -> ParsedMapping:
+def remove_switched_off_steps(top: ParsedMapping, complete_scenario: Scenario) -> ParsedMapping:
     """Return the parsed file with only the steps that will run, for checks that the others need not pass."""
-    removed_ids = with_dependants(complete_scenario, top.values(SWITCHED_OFF.key, str))
-    blocks = tuple(block for step_id, block in with_ids(top.blocks("steps"), "step") if step_id not in removed_ids)
+    removed_ids = include_dependants(complete_scenario, top.values(SWITCHED_OFF.key, str))
+    blocks = tuple(block for step_id, block in assign_ids(top.blocks("steps"), "step") if step_id not in removed_ids)
     return structs.replace(top, fields={**top.fields, "steps": ParsedList(top.spot, blocks)})
 
 
-def switched(complete_scenario: Scenario, top: ParsedMapping) -> Scenario:
+def apply_switches(complete_scenario: Scenario, top: ParsedMapping) -> Scenario:
     """Remove the switched-off steps, faults and loads from the scenario, and the steps that depend on them."""
     names = tuple(dict.fromkeys(top.values(SWITCHED_OFF.key, str)))
     if not names:
         return complete_scenario
-    removal = Change("", "without", names, gone=with_dependants(complete_scenario, names))
-    return replace(changed(complete_scenario, removal), switched_off=names, written=complete_scenario)
+    removal = Change("", "without", names, gone=include_dependants(complete_scenario, names))
+    return replace(apply_change(complete_scenario, removal), switched_off=names, written=complete_scenario)
 
 
-def with_questions(scenario: Scenario, questions: tuple[Question, ...]) -> Scenario:
+def attach_questions(scenario: Scenario, questions: tuple[Question, ...]) -> Scenario:
     """Add the questions under `ask` to the scenario.
 
     If anything is switched off, keep only the questions whose subject remains, and the expectations that they need.
@@ -145,9 +146,9 @@ def with_questions(scenario: Scenario, questions: tuple[Question, ...]) -> Scena
         return replace(scenario, ask=questions)
 
     complete_scenario = replace(scenario.written, ask=questions)
-    removed_ids = set(row_ids(complete_scenario)) - set(row_ids(scenario))
+    removed_ids = set(list_switchable_ids(complete_scenario)) - set(list_switchable_ids(scenario))
     remaining_questions = []
-    for question in questions_of(complete_scenario):
+    for question in list_questions(complete_scenario):
         if _find_lost_subject(question, complete_scenario, removed_ids):
             continue
         changes = tuple(change for change in question.but_for if removed_ids.isdisjoint(_list_names_in_change(change)))
@@ -163,10 +164,10 @@ def _list_names_in_change(change: str) -> list[str]:
     return [name.strip() for name in target.replace("+", ".").split(".")]
 
 
-def subject_taken_by(name: str, complete_scenario: Scenario) -> str | None:
+def find_subject_lost_by_switch(name: str, complete_scenario: Scenario) -> str | None:
     """Return the subject of the first question if switching off `name` would remove it, and otherwise None."""
-    first_question = questions_of(complete_scenario)[0]
-    return _find_lost_subject(first_question, complete_scenario, with_dependants(complete_scenario, [name]))
+    first_question = list_questions(complete_scenario)[0]
+    return _find_lost_subject(first_question, complete_scenario, include_dependants(complete_scenario, [name]))
 
 
 def _find_lost_subject(question: Question, complete_scenario: Scenario, removed_ids: Collection[str]) -> str | None:
@@ -178,7 +179,7 @@ def _find_lost_subject(question: Question, complete_scenario: Scenario, removed_
     steps = complete_scenario.steps
     if question.deal and any(step.deal == question.deal and step.id not in removed_ids for step in steps):
         return None
-    return subject_among(removed_ids, structs.replace(question, right=""), complete_scenario)
+    return find_subject_among(removed_ids, structs.replace(question, right=""), complete_scenario)
 
 
 def _iter_needed_expectations(
@@ -186,7 +187,7 @@ def _iter_needed_expectations(
 ) -> Iterator[Expectation]:
     """Yield the expectations that must be checked to answer the questions, with the severity `should`."""
     for question in questions:
-        if question.guarantee and question.guarantee not in checked_guarantees(scenario):
+        if question.guarantee and question.guarantee not in list_checked_guarantees(scenario):
             yield Expectation(question.guarantee, "always", Always(question.guarantee), "should", "", "", "", 0)
         if question.kind != "confidential":
             continue
@@ -203,7 +204,7 @@ def check_switches(
     `scenarios` begins with the scenario that has the questions, followed by the cells of any comparison.
     """
     complete_scenarios = [scenario.written or scenario for scenario in scenarios]
-    known_ids = dict.fromkeys(item_id for scenario in complete_scenarios for item_id in row_ids(scenario))
+    known_ids = dict.fromkeys(item_id for scenario in complete_scenarios for item_id in list_switchable_ids(scenario))
     known_names = [*known_ids, *settings]
 
     for leaf in top.items(SWITCHED_OFF.key):
@@ -214,6 +215,6 @@ def check_switches(
             note = did_you_mean(leaf.text, known_names) or "take it away"
             advice = f"Known here: {format_short_list(known_names)}."
             report.add("E404", leaf.spot, f"there is no step, fault or setting '{name}'", note, advice)
-        elif subject := subject_taken_by(leaf.text, complete_scenarios[0]):
+        elif subject := find_subject_lost_by_switch(leaf.text, complete_scenarios[0]):
             message = f"the question is about '{subject}', which does not happen without '{name}'"
             report.add("E209", leaf.spot, message, "switch it on again, or ask something else")

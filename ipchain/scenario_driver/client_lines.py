@@ -11,20 +11,20 @@ from ipchain.names import Micros, OfficeId
 from ipchain.office.state import Request
 from ipchain.rights.actions import request_bytes
 from ipchain.scenario.sections.costs import ClientLine
-from ipchain.scenario.sections.network import delays_between
+from ipchain.scenario.sections.network import compute_delays
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.scenario_driver.load_acts import padded
+from ipchain.scenario_driver.load_acts import pad_filing
 from ipchain.trace import Replied
 
 
-class ClientLines:
+class ClientLinks:
     """All links between clients and offices in one run."""
 
     def __init__(self, world: DriverHost) -> None:
         scenario = world.scenario
         self._world = world
         self._settings = scenario.clients or ClientLine()
-        self._distances_us = delays_between(scenario.listed_offices, scenario.network) if scenario.is_lone else {}
+        self._distances_us = compute_delays(scenario.listed_offices, scenario.network) if scenario.is_lone else {}
         self._free_at: dict[tuple[OfficeId, OfficeId, str], Micros] = {}
         """When each direction of a link has transmitted its backlog."""
 
@@ -33,7 +33,7 @@ class ClientLines:
     ) -> None:
         """Send a request from a client at `home`. A filing is padded, so that the offices carry its size too."""
         size_bytes = max(request_bytes(action), self._settings.request_bytes)
-        padded_action = padded(action, self._settings.request_bytes)
+        padded_action = pad_filing(action, self._settings.request_bytes)
         arrival = self._compute_arrival(now, home, server, "request", size_bytes)
         self._world.at(arrival, partial(deliver, padded_action))
 

@@ -15,7 +15,7 @@ from ipchain.scenario.sections.faults import Insist
 from ipchain.scenario_driver.host import Calendar, DriverHost
 from ipchain.trace import Event, FaultBegan, FaultEnded, FaultHit, Listeners
 
-REMEMBERED: Final = 50
+MAX_RETRIED_REQUESTS: Final = 50
 """How many of the latest requests at each office are retried."""
 
 
@@ -27,7 +27,7 @@ class ClientRetries:
         self._legal_date = legal_date
         self._faults = {fault.id: fault.what for fault in world.scenario.faults if isinstance(fault.what, Insist)}
         self._recent_requests: dict[OfficeId, deque[tuple[str, Request | ConfidentialRequest]]] = {
-            office.code: deque(maxlen=REMEMBERED) for office in world.scenario.offices
+            office.code: deque(maxlen=MAX_RETRIED_REQUESTS) for office in world.scenario.offices
         }
         self._retry_counts: dict[str, int] = {}
         """The number of retries, by active fault."""

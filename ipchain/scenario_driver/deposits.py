@@ -16,11 +16,17 @@ from ipchain.rights.actions import Action, HandOut, Publish
 from ipchain.rights.items import Deposited
 from ipchain.scenario.sections.steps import Disclose, Extend, OnDeposit, Prove, Step
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.scenario_driver.queries import RETRY_AFTER_US, Disclosure, Ended, ask_when_known, to_show
+from ipchain.scenario_driver.queries import (
+    RETRY_AFTER_US,
+    DisclosureStep,
+    OnStepEnded,
+    ask_when_known,
+    prepare_disclosed_text,
+)
 from ipchain.trace import CalendarJumped, EntryExecuted, Event, Listeners
 
 
-class Couriers:
+class DepositCouriers:
     """Runs the steps `disclose` and `prove`, and delivers the contents after a deposit or its publication.
 
     `submit` submits a request through the clients.
@@ -41,7 +47,7 @@ class Couriers:
         self._unreleased: dict[str, Deposited] = {}
         self._releases: dict[str, str] = {}
         """The step of each deposit that an office publishes of its own motion, by the reference of that entry."""
-        self._hand_outs: dict[str, tuple[Disclosure, Ended]] = {}
+        self._hand_outs: dict[str, tuple[DisclosureStep, OnStepEnded]] = {}
 
     def reach(self, other_world: DriverHost) -> None:
         """Inform the offices of another ledger of this ledger's deposits too."""
@@ -51,7 +57,7 @@ class Couriers:
     def _get_world(self, office: OfficeId) -> DriverHost:
         return self._worlds[office]
 
-    def disclose(self, now: Micros, step: Step, act: Disclose, on_ended: Ended) -> None:
+    def disclose(self, now: Micros, step: Step, act: Disclose, on_ended: OnStepEnded) -> None:
         """Have an office show a text to other offices. For a deposit, it first enters that on the ledger."""
         source_step = self._steps[act.contents_of]
         if source_step.id in self._unsettled or (source_step.id, act.at_office) in self._in_transit:
@@ -66,12 +72,12 @@ class Couriers:
             hand_out = HandOut(RightId(source_step.right), source_step.office, source_step.id, act.to)
             self._submit(then, act.at_office, step.id, hand_out)
 
-        disclosure = Disclosure(
+        disclosure = DisclosureStep(
             self._get_world, act, source_step.office, on_ended, enter_hand_out if source_step.is_deposit else None
         )
         disclosure.begin(now)
 
-    def prove(self, now: Micros, act: Prove, on_ended: Ended) -> None:
+    def prove(self, now: Micros, act: Prove, on_ended: OnStepEnded) -> None:
         """Have the depositor show its copy to an office, which checks it against the ledger."""
 
         def on_checked(then: Micros, reply: Answer) -> None:
@@ -80,7 +86,7 @@ class Couriers:
         if act.contents_of in self._unsettled:
             self._world.at(now + RETRY_AFTER_US, lambda then: self.prove(then, act, on_ended))
         elif act.contents_of in self._copies:
-            text = to_show(self._copies[act.contents_of], altered=act.altered)
+            text = prepare_disclosed_text(self._copies[act.contents_of], altered=act.altered)
             ask_when_known(self._get_world, now, act.at_office, ContentsCheck(text), on_checked)
         else:
             on_ended(now, "refused", "unknown-deposit", ())

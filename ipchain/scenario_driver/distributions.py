@@ -10,32 +10,37 @@ from itertools import accumulate
 
 from ipchain.portable_math import artanh, ln, normal_quantile
 
-UNIT = 65_536
+TABLE_UNIT = 65_536
 """One whole standard deviation (normal), half-width (uniform) or mean (exponential) in the tables."""
 
 
 @cache
-def normal() -> "array[int]":
-    """Build the table of the normal distribution with mean 0 and deviation `UNIT`. It ends at about 4.3 deviations."""
-    upper_half = [round(UNIT * normal_quantile((UNIT // 2 + i + 0.5) / UNIT)) for i in range(UNIT // 2)]
+def build_normal_table() -> "array[int]":
+    """Build the table of the normal distribution with mean 0 and deviation `TABLE_UNIT`.
+
+    It ends at about 4.3 deviations.
+    """
+    upper_half = [
+        round(TABLE_UNIT * normal_quantile((TABLE_UNIT // 2 + i + 0.5) / TABLE_UNIT)) for i in range(TABLE_UNIT // 2)
+    ]
     return array("i", [-value for value in reversed(upper_half)] + upper_half)
 
 
 @cache
-def uniform() -> "array[int]":
-    """Build the table of the uniform distribution from minus to plus `UNIT`."""
-    return array("i", range(1 - UNIT, UNIT, 2))
+def build_uniform_table() -> "array[int]":
+    """Build the table of the uniform distribution from minus to plus `TABLE_UNIT`."""
+    return array("i", range(1 - TABLE_UNIT, TABLE_UNIT, 2))
 
 
 @cache
-def exponential() -> "array[int]":
-    """Build the table of the exponential distribution with mean `UNIT`. It ends at about 11.8 means."""
+def build_exponential_table() -> "array[int]":
+    """Build the table of the exponential distribution with mean `TABLE_UNIT`. It ends at about 11.8 means."""
     # From one quantile to the next: ln((m + 1/2) / (m - 1/2)) = 2 artanh(1 / 2m), nearly 1/m + 1/12m³ for a large m.
-    steps = [1 / m + 1 / (12 * m * m * m) if m > 1_000 else 2.0 * artanh(0.5 / m) for m in range(UNIT - 1, 0, -1)]
-    first_quantile = -ln((UNIT - 0.5) / UNIT)
-    return array("i", [round(UNIT * quantile) for quantile in accumulate(steps, initial=first_quantile)])
+    steps = [1 / m + 1 / (12 * m * m * m) if m > 1_000 else 2.0 * artanh(0.5 / m) for m in range(TABLE_UNIT - 1, 0, -1)]
+    first_quantile = -ln((TABLE_UNIT - 0.5) / TABLE_UNIT)
+    return array("i", [round(TABLE_UNIT * quantile) for quantile in accumulate(steps, initial=first_quantile)])
 
 
-def exponential_at(index: int) -> int:
+def compute_exponential_quantile(index: int) -> int:
     """Compute one entry of the exponential table. A load draws too few samples to pay for the whole table."""
-    return round(UNIT * -ln((UNIT - index - 0.5) / UNIT))
+    return round(TABLE_UNIT * -ln((TABLE_UNIT - index - 0.5) / TABLE_UNIT))

@@ -6,7 +6,7 @@ from typing import Final
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import Request
 from ipchain.scenario.sections.steps import Propose, Step
-from ipchain.scenario.sections.steps.step import BETWEEN_LEDGERS
+from ipchain.scenario.sections.steps.step import CROSS_LEDGER_STAGES
 from ipchain.scenario_driver.clients import Clients
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.faults import Faults
@@ -67,7 +67,7 @@ class ScenarioDriver:
 
     # ---- for a ledger among several --------------------------------------------------------------
 
-    def tell_milestones(self, listener: Callable[[Micros, str, str], None]) -> None:
+    def subscribe_to_milestones(self, listener: Callable[[Micros, str, str], None]) -> None:
         """Call `listener` with the id of each step of this ledger and each milestone that it reaches."""
         self._milestone_listener = listener
 
@@ -79,9 +79,9 @@ class ScenarioDriver:
         """Inform the offices of another ledger of this ledger's deposits, so that they can be shown the contents."""
         self._clients.couriers.reach(other_world)
 
-    def reached_elsewhere(self, now: Micros, step: str, milestone: str) -> None:
+    def observe_foreign_milestone(self, now: Micros, step: str, milestone: str) -> None:
         """Start the steps and faults that wait for a step of another ledger."""
-        if milestone in BETWEEN_LEDGERS or not self._clients.has_step(step):
+        if milestone in CROSS_LEDGER_STAGES or not self._clients.has_step(step):
             self._clients.start_dependents(now, step, milestone)
             if milestone == "final":
                 self._clients.imports.step_decided(now, step)
@@ -91,9 +91,9 @@ class ScenarioDriver:
         """Return whether a step between ledgers must wait for existing rights. If so, call `run` after their import."""
         return self._clients.imports.holds_back(step, run)
 
-    def answered_abroad(self, now: Micros, step: str, office: OfficeId, reason: str) -> None:
+    def count_foreign_answer(self, now: Micros, step: str, office: OfficeId, reason: str) -> None:
         """Count the answer of an office on another ledger to an `extend` step. An empty `reason` means it accepted."""
-        self._clients.answered_abroad(now, step, office, reason)
+        self._clients.count_foreign_answer(now, step, office, reason)
 
     def steal_key(self, office: OfficeId, key: bytes | None) -> None:
         """Give the thief this event key, which was stolen on another ledger. None means the office's first key."""

@@ -13,19 +13,19 @@ from ipchain.consensus.core import Record
 from ipchain.identity.confidential import Fingerprint, Opening, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Micros, OfficeId, RightId
-from ipchain.office.disclosure import entries_with_contents, erase_due
-from ipchain.office.history import blocks_of
+from ipchain.office.disclosure import erase_due, list_confidential_entries
+from ipchain.office.history import list_block_records
 from ipchain.office.office import Office
 from ipchain.rights.actions import decode_action
-from ipchain.rights.confidential_action import confidential_contents_of
+from ipchain.rights.confidential_action import find_confidential_contents
 from ipchain.rights.register import Registers
 from ipchain.scenario.sections.steps import Register, Step
-from ipchain.scenario_driver.register_events import deposit_shown as deposit_shown  # noqa: PLC0414 - moved
-from ipchain.scenario_driver.register_events import effect_shown as effect_shown  # noqa: PLC0414 - moved
-from ipchain.scenario_driver.register_events import items_shown as items_shown  # noqa: PLC0414 - moved
-from ipchain.scenario_driver.register_events import life_shown as life_shown  # noqa: PLC0414 - moved
-from ipchain.scenario_driver.register_events import own_register_shown as own_register_shown  # noqa: PLC0414 - moved
-from ipchain.scenario_driver.register_events import right_shown as right_shown  # noqa: PLC0414 - moved
+from ipchain.scenario_driver.register_events import (
+    build_deposit_event,
+    build_effect_event,
+    build_own_register_events,
+    build_right_events,
+)
 from ipchain.trace import ContentsTried, Event, LedgerShown
 
 
@@ -63,7 +63,7 @@ def record_end_state(
             view = host.office.view(right, today) if host.office is not None else None
             if view is None:
                 continue
-            for event in right_shown(host.office_id, view):
+            for event in build_right_events(host.office_id, view):
                 record(now, event)
 
     # Offices with equal registers share one copy, so that its acts are sorted by office only once.
@@ -72,12 +72,12 @@ def record_end_state(
         if host.office is None:
             continue
         registers = host.office.registers
-        for event in own_register_shown(host.office_id, registers, rights, today):
+        for event in build_own_register_events(host.office_id, registers, rights, today):
             record(now, event)
 
         shared_registers = registers_by_root.setdefault(registers.root, registers)
         for effect in shared_registers.effects(host.office_id, today):
-            record(now, effect_shown(effect))
+            record(now, build_effect_event(effect))
 
         for event in _build_contents_events(host.office, host.cipher, today):
             record(now, event)
@@ -89,7 +89,7 @@ def _build_ledger_event(host: OfficeAtEnd) -> LedgerShown:
     if office is not None:
         return LedgerShown(host.office_id, True, office.height, office.head.hex(), office.state_root.hex())
 
-    blocks = blocks_of(host.durable)
+    blocks = list_block_records(host.durable)
     if not blocks:
         return LedgerShown(host.office_id, False, 0, "", "")
     header = blocks[-1].header
@@ -104,7 +104,7 @@ def _build_contents_events(office: Office, cipher: TextCipher | None, today: dat
     assert cipher is not None
     erase_due(office, cipher, today)
 
-    for entry in entries_with_contents(office):
+    for entry in list_confidential_entries(office):
         yield _try_to_read(cipher, entry)
 
     for key, deposit in registers.deposits.items():
@@ -121,12 +121,12 @@ def _build_contents_events(office: Office, cipher: TextCipher | None, today: dat
         )
 
     for deposit in registers.deposits.values():
-        yield deposit_shown(cipher.office, deposit)
+        yield build_deposit_event(cipher.office, deposit)
 
 
 def _try_to_read(cipher: TextCipher, entry: SignedTransaction) -> ContentsTried:
     """Try to read an entry's contents, even if the office is not a named reader. The text never reaches the trace."""
-    confidential = confidential_contents_of(entry)
+    confidential = find_confidential_contents(entry)
     transaction = entry.content
     assert confidential is not None, entry.name
 

@@ -13,20 +13,20 @@ from ipchain.names import Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.endorsements import Endorsed
 from ipchain.office.queries import Answer, EndorsementCheck, EndorsementQuery
-from ipchain.office.state import Request, act_named, as_endorsed, with_endorsements
+from ipchain.office.state import Request, as_endorsed, find_endorsable_act, with_endorsements
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.queries import RETRY_AFTER_US
 
-HandIn = Callable[[Micros, Request | ConfidentialRequest], None]
+OnEndorsed = Callable[[Micros, Request | ConfidentialRequest], None]
 
 
-def act_of(request: Request | ConfidentialRequest) -> str:
+def find_act_name(request: Request | ConfidentialRequest) -> str:
     """Return the name that the settings use for this request's act, or an empty string if they have none."""
     endorsed = as_endorsed(request)
-    return act_named(endorsed.verb, endorsed.payload)
+    return find_endorsable_act(endorsed.verb, endorsed.payload)
 
 
-class Endorsing:
+class EndorsementCollector:
     """Collects the endorsements for one request, then calls `on_endorsed` once with the endorsed request.
 
     `queue` is shared by the requests of one office and act. It holds those that need another round, oldest first.
@@ -38,8 +38,8 @@ class Endorsing:
         office: OfficeId,
         reference: str,
         request: Request | ConfidentialRequest,
-        on_endorsed: HandIn,
-        queue: "list[Endorsing]",
+        on_endorsed: OnEndorsed,
+        queue: "list[EndorsementCollector]",
     ) -> None:
         self._world: Final = world
         self._office: Final = office

@@ -17,10 +17,10 @@ from ipchain.scenario_driver.topology import Topology
 from ipchain.trace import Event, FaultBegan, FaultEnded, Listeners, StepDecided
 from ipchain.trace.events import Lied
 
-LEADING: Final = ("leader", "primary", "proposer")
+LEADER_ROLES: Final = ("leader", "primary", "proposer")
 
 
-class Targets:
+class TargetResolver:
     """Resolves the target of a fault to offices."""
 
     def __init__(self, world: FaultTarget, offices: tuple[OfficeId, ...]) -> None:
@@ -59,7 +59,7 @@ class Targets:
             if status is None:
                 continue
             running.append(office)
-            if status.role in LEADING:
+            if status.role in LEADER_ROLES:
                 leaders.append((status.round, office))
 
         if leaders:
@@ -73,7 +73,7 @@ class Faults:
 
     def __init__(self, world: FaultTarget, topology: Topology) -> None:
         self._world = world
-        self._resolver = Targets(world, topology.offices)
+        self._resolver = TargetResolver(world, topology.offices)
         self._offices = OfficeFaults(world, topology.offices)
         self._link_faults = LinkFaults(world, topology)
         self._byzantine = ActiveByzantineFaults(world)

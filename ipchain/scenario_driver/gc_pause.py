@@ -17,7 +17,7 @@ from typing import Final
 
 from msgspec import Struct
 
-NEW_BLOCKS_AT_MOST: Final = 500_000
+MAX_NEW_BLOCKS: Final = 500_000
 """Growth in allocated blocks that triggers a collection before a run. Counting blocks is cheap."""
 
 YOUNG_THRESHOLD: Final = 10_000
@@ -29,9 +29,9 @@ class LastCollection(Struct):
 
     left: int = 0
 
-    def is_long_ago(self) -> bool:
+    def has_memory_grown(self) -> bool:
         """Return whether memory has grown enough. The extra quarter keeps the cost linear when results are kept."""
-        return sys.getallocatedblocks() > self.left + self.left // 4 + NEW_BLOCKS_AT_MOST
+        return sys.getallocatedblocks() > self.left + self.left // 4 + MAX_NEW_BLOCKS
 
 
 _last_collection: Final = LastCollection()
@@ -41,7 +41,7 @@ def collect_if_grown() -> None:
     """Collect the garbage of earlier runs, if memory has grown enough since the last collection."""
     if not _last_collection.left:
         _last_collection.left = sys.getallocatedblocks()  # the first run finds only the program
-    elif _last_collection.is_long_ago():
+    elif _last_collection.has_memory_grown():
         gc.collect()
         _last_collection.left = sys.getallocatedblocks()
 

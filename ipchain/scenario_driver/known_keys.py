@@ -13,25 +13,25 @@ from ipchain.governance.motions import AdmitOffice
 from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Roster
-from ipchain.interop.consortium_keys import SIMULATED, ConsortiumKeys, keys_in, seats_of
+from ipchain.interop.consortium_keys import SIMULATED, ConsortiumKeys, list_public_keys, list_seats
 from ipchain.names import Height, OfficeId
 from ipchain.office.office import Office
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_keys import simulated_keys
-from ipchain.scenario_driver.office_setup import first_roster
+from ipchain.scenario_driver.office_keys import derive_initial_keys
+from ipchain.scenario_driver.office_setup import build_first_roster
 
 _WARNING: Final = "These keys follow from the seed of a simulated run. Anybody can forge certificates with them."
 
 
-def keys_known_to(office: Office, scenario: Scenario) -> ConsortiumKeys:
+def export_known_keys(office: Office, scenario: Scenario) -> ConsortiumKeys:
     """Export the members and keys according to this office's copy of the ledger."""
     history = office.state.keys.history_now()
     if not history.tenures:
-        history = simulated_keys(scenario)
+        history = derive_initial_keys(scenario)
     if history.network.startswith(SIMULATED):
         history = _use_event_keys_for_votes(history)
 
-    keys = keys_at_start(history, scenario, office.roster)
+    keys = export_initial_keys(history, scenario, office.roster)
     first_seats, *later_seats = keys.members
     if first_seats.hub:
         later_seats = [replace(seats, hub=_find_hub_at(office, seats.from_block)) for seats in later_seats]
@@ -61,7 +61,7 @@ def _find_hub_at(office: Office, height: Height) -> OfficeId | None:
     return certified_by(proof)[0]
 
 
-def keys_at_start(history: KeyHistory, scenario: Scenario, roster: Roster | None = None) -> ConsortiumKeys:
+def export_initial_keys(history: KeyHistory, scenario: Scenario, roster: Roster | None = None) -> ConsortiumKeys:
     """Export these keys with the scenario's first members, unless a roster is given.
 
     Raises UsageError if the consensus protocol is a plugin.
@@ -69,7 +69,7 @@ def keys_at_start(history: KeyHistory, scenario: Scenario, roster: Roster | None
     settings = scenario.consensus.settings
     if isinstance(settings, PluginSettings):
         raise UsageError(f"'{scenario.name}' has a protocol of its own; only the built-in ones can be verified")
-    roster = roster or first_roster(scenario)
+    roster = roster or build_first_roster(scenario)
     hub = hub_of(roster.at(0), settings) if isinstance(settings, HubSettings) else None
     model: Any = model_of(settings).name
     return ConsortiumKeys(
@@ -77,8 +77,8 @@ def keys_at_start(history: KeyHistory, scenario: Scenario, roster: Roster | None
         warning=_WARNING if history.network.startswith(SIMULATED) else "",
         network=history.network,
         model=model,
-        members=tuple(replace(seats, hub=hub) for seats in seats_of(roster)),
-        keys=tuple(keys_in(history)),
+        members=tuple(replace(seats, hub=hub) for seats in list_seats(roster)),
+        keys=tuple(list_public_keys(history)),
     )
 
 

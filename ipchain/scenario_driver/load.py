@@ -22,13 +22,13 @@ from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import VERB_OF, Action
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.ledgers import link_between
+from ipchain.scenario.sections.ledgers import find_link_between
 from ipchain.scenario.sections.load_shape import Renewals
 from ipchain.scenario.sections.steps import Load
-from ipchain.scenario_driver.client_lines import ClientLines
-from ipchain.scenario_driver.distributions import UNIT, exponential_at
+from ipchain.scenario_driver.client_lines import ClientLinks
+from ipchain.scenario_driver.distributions import TABLE_UNIT, compute_exponential_quantile
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.scenario_driver.load_acts import Acts, padded
+from ipchain.scenario_driver.load_acts import LoadActs, pad_filing
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.structs import replaceable
 from ipchain.trace import CalendarJumped, Requested
@@ -36,7 +36,7 @@ from ipchain.trace import CalendarJumped, Requested
 Submit = Callable[[Micros, OfficeId, str, Request], None]
 """Submits a request to an office under a reference."""
 
-Waiting = dict[str, Callable[[Micros], None]]
+ExecutionCallbacks = dict[str, Callable[[Micros], None]]
 """The callback for each request, by reference, to be called when its office has executed it."""
 
 
@@ -74,20 +74,20 @@ def poisson(load: LoadContext) -> Iterator[Micros]:
         yield due
 
 
-def evenly_spaced(load: LoadContext) -> Iterator[Micros]:
+def space_evenly(load: LoadContext) -> Iterator[Micros]:
     """Yield arrivals at equal intervals, after a first pause of random length."""
     pause_us = SECOND / load.rate
-    phase = Fraction(load.random.one16(), UNIT)
+    phase = Fraction(load.random.one16(), TABLE_UNIT)
     return (load.from_us + int((phase + number) * pause_us) for number in count())
 
 
-LOAD_MODELS: Final[Mapping[str, LoadModel]] = {"poisson": poisson, "evenly-spaced": evenly_spaced}
+LOAD_MODELS: Final[Mapping[str, LoadModel]] = {"poisson": poisson, "evenly-spaced": space_evenly}
 
 _EXHAUSTED: Final = object()
 _SPARE_REQUESTS: Final = 10_000
 
 
-def plan_dates(world: DriverHost, load: Load, calendar: RunCalendar) -> None:
+def schedule_replay_dates(world: DriverHost, load: Load, calendar: RunCalendar) -> None:
     """Move the calendar forward to each day of a replayed table, just before that day's first act."""
 
     def jump_to(day: date, now: Micros) -> None:
@@ -102,15 +102,15 @@ def plan_dates(world: DriverHost, load: Load, calendar: RunCalendar) -> None:
         world.at(load.from_us + int(first_act.place * replay_us), partial(jump_to, day))
 
 
-def plan_load(
-    world: DriverHost, load: Load, submit: Submit, waiting: Waiting, client_links: ClientLines | None = None
+def schedule_load(
+    world: DriverHost, load: Load, submit: Submit, waiting: ExecutionCallbacks, client_links: ClientLinks | None = None
 ) -> None:
     """Schedule the first requests at each of the load's offices. Every request schedules the next."""
     share = Fraction(1, len(load.at_offices) if load.shared else 1)
     plugin = None if load.model in LOAD_MODELS else world.scenario.plugin(load.model)
     model = plugin.code() if plugin else LOAD_MODELS[load.model]
     server = world.scenario.offices[0].code if world.scenario.is_lone else None
-    acts = Acts(load, server, _find_links_to_targets(world.scenario, load))
+    acts = LoadActs(load, server, _find_links_to_targets(world.scenario, load))
 
     replay_us = load.replay_us
     replayed: dict[OfficeId, list[Arrival]] = {}
@@ -129,7 +129,7 @@ def plan_load(
         elif load.renewals:
             source.open_loop(_generate_renewals(load, load.renewals, office, acts))
         elif load.changes:
-            source.open_loop(_changing(load, share, stream))
+            source.open_loop(_generate_changing_arrivals(load, share, stream))
         else:
             context = LoadContext(
                 load.id, office, load.kind.value, load.rate * share, load.from_us, load.until_us, stream
@@ -143,13 +143,13 @@ def _find_links_to_targets(scenario: Scenario, load: Load) -> dict[OfficeId, str
     ecosystem = scenario.whole
     link_ids: dict[OfficeId, str] = {}
     for ledger in ecosystem.ledgers:
-        if link := link_between(ecosystem.links, scenario.ledger, ledger.name):
+        if link := find_link_between(ecosystem.links, scenario.ledger, ledger.name):
             link_ids |= dict.fromkeys(ledger.offices, link.id)
     link_ids |= {office.code: "" for office in scenario.offices}
     return {office: link_ids[office] for office in load.to if office in link_ids}
 
 
-def _generate_renewals(load: Load, renewals: Renewals, office: OfficeId, acts: Acts) -> Iterator[Arrival]:
+def _generate_renewals(load: Load, renewals: Renewals, office: OfficeId, acts: LoadActs) -> Iterator[Arrival]:
     """Yield the office's share of the filings, and then of their renewals. The offices take turns."""
     office_count = len(load.at_offices)
     pause_us = SECOND / (load.rate * (1 if load.shared else office_count))
@@ -159,7 +159,7 @@ def _generate_renewals(load: Load, renewals: Renewals, office: OfficeId, acts: A
             yield Arrival(start_us + int(number * pause_us), action)
 
 
-def _changing(load: Load, share: Fraction, stream: RandomStream) -> Iterator[Arrival]:
+def _generate_changing_arrivals(load: Load, share: Fraction, stream: RandomStream) -> Iterator[Arrival]:
     """Yield Poisson arrivals at a changing rate. They are drawn at the highest rate of each phase, and thinned."""
     for start_us, end_us, start_rate, end_rate in load.phases():
         peak_rate = max(start_rate, end_rate)
@@ -167,7 +167,7 @@ def _changing(load: Load, share: Fraction, stream: RandomStream) -> Iterator[Arr
         due = start_us + _draw_pause_us(mean_us, stream)
         while due < end_us:
             rate = start_rate + (end_rate - start_rate) * Fraction(due - start_us, end_us - start_us)
-            if start_rate == end_rate or stream.one16() < UNIT * rate / peak_rate:
+            if start_rate == end_rate or stream.one16() < TABLE_UNIT * rate / peak_rate:
                 yield Arrival(due)
             due += _draw_pause_us(mean_us, stream)
 
@@ -179,7 +179,7 @@ def _prefetch(arrivals: Iterator[Arrival]) -> Iterator[Arrival]:
 
 
 def _draw_pause_us(mean_us: Micros, stream: RandomStream) -> Micros:
-    return mean_us * exponential_at(stream.one16()) // UNIT
+    return mean_us * compute_exponential_quantile(stream.one16()) // TABLE_UNIT
 
 
 def _validate_arrivals(name: str, model: LoadModel, load: LoadContext) -> Iterator[Arrival]:
@@ -221,9 +221,9 @@ class _RequestSource:
         submit: Submit,
         office: OfficeId,
         server: OfficeId,
-        acts: Acts,
-        waiting: Waiting,
-        client_links: ClientLines | None,
+        acts: LoadActs,
+        waiting: ExecutionCallbacks,
+        client_links: ClientLinks | None,
     ) -> None:
         self._server = server
         self._waiting = waiting
@@ -271,7 +271,7 @@ class _RequestSource:
         server = self._server
         self._world.record(now, Requested(reference, False, server, verb, right, arrival.at_us))
 
-        request = padded(action, self._load.size_bytes)
+        request = pad_filing(action, self._load.size_bytes)
         links = self._client_links
         if links is None:
             self._submit(now, server, reference, request)

@@ -11,14 +11,14 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.office.state import Request
 from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import Action, Assign, Extend, License, Register, Renew, request_bytes
-from ipchain.scenario.sections.load_shape import TO_OTHERS
+from ipchain.scenario.sections.load_shape import CROSS_OFFICE_ACTS
 from ipchain.scenario.sections.steps import Load
 
 _FRAMING_BYTES: Final = 3
 """The bytes that the encoding adds to a long text."""
 
 
-def padded(action: Request, min_bytes: int) -> Request:
+def pad_filing(action: Request, min_bytes: int) -> Request:
     """Add a document to a filing so that it reaches `min_bytes`. Return other acts unchanged."""
     if min_bytes and isinstance(action, Register):
         missing_bytes = min_bytes - request_bytes(action) - _FRAMING_BYTES
@@ -27,7 +27,7 @@ def padded(action: Request, min_bytes: int) -> Request:
     return action
 
 
-class Acts:
+class LoadActs:
     """Builds the acts of one load. It does not learn of refusals, so every world gets the same acts.
 
     `server` is the only server of the run, if one keeps the rights of all offices. `links` has the link to each office
@@ -48,7 +48,7 @@ class Acts:
         filed_rights = self._filed_rights.setdefault(office, [])
         verb = self._draw_verb(stream) if load.mix and filed_rights else "register"
         name = f"{load.id}-{office}-{count}"
-        if verb in TO_OTHERS:
+        if verb in CROSS_OFFICE_ACTS:
             if act_abroad := self._draw_act_abroad(verb, office, stream):
                 return act_abroad
         elif verb != "register":

@@ -18,11 +18,11 @@ from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.sections.network import Shape
-from ipchain.scenario_driver.distributions import exponential, normal, uniform
+from ipchain.scenario.sections.network import DelayShape
+from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
 from ipchain.trace import NEVER
 
-WHOLE: Final = 1 << 32
+PROBABILITY_SCALE: Final = 1 << 32
 """Probabilities are integers out of this number."""
 
 _TABLE_AFTER_DRAWS: Final = 60_000
@@ -30,7 +30,12 @@ _TABLE_AFTER_DRAWS: Final = 60_000
 
 _ONE: Final = Fraction(1)
 
-_TABLES: Final = {"normal": normal, "uniform": uniform, "exponential": exponential, "measured": uniform}
+_TABLES: Final = {
+    "normal": build_normal_table,
+    "uniform": build_uniform_table,
+    "exponential": build_exponential_table,
+    "measured": build_uniform_table,
+}
 
 
 @dataclass(slots=True)
@@ -98,7 +103,7 @@ class DirectedLink:
         """Whether the link is closed, or else never disturbs messages beyond single losses of at most 1 %."""
         if not self.is_open:
             return True
-        is_lossy = self.loss * 100 > WHOLE or (self.loss and self.burst_us)
+        is_lossy = self.loss * 100 > PROBABILITY_SCALE or (self.loss and self.burst_us)
         is_faulty = self.reorder or self.tail_us or self.held_until or self.garble
         return not (is_lossy or is_faulty)
 
@@ -122,17 +127,17 @@ class Transmission(NamedTuple):
 
 def normal_delay(link: Transmission, random: RandomStream) -> Micros:
     """Draw a normally distributed delay around the link's delay, with its jitter as the standard deviation."""
-    return _draw_delay(normal(), link.delay_us, link.jitter_us, random)
+    return _draw_delay(build_normal_table(), link.delay_us, link.jitter_us, random)
 
 
 def uniform_delay(link: Transmission, random: RandomStream) -> Micros:
     """Draw a uniformly distributed delay around the link's delay."""
-    return _draw_delay(uniform(), link.delay_us, link.jitter_us, random)
+    return _draw_delay(build_uniform_table(), link.delay_us, link.jitter_us, random)
 
 
 def exponential_delay(link: Transmission, random: RandomStream) -> Micros:
     """Draw the link's delay plus an exponentially distributed wait."""
-    return _draw_delay(exponential(), link.delay_us, link.jitter_us, random)
+    return _draw_delay(build_exponential_table(), link.delay_us, link.jitter_us, random)
 
 
 def _draw_delay(table: "array[int]", mean_us: Micros, spread_us: Micros, stream: RandomStream) -> Micros:
@@ -142,9 +147,9 @@ def _draw_delay(table: "array[int]", mean_us: Micros, spread_us: Micros, stream:
     return max(mean_us // 10, mean_us + (spread_us * table[stream.one16()] >> 16))
 
 
-def out_of_whole(share: Fraction) -> int:
+def scale_probability(share: Fraction) -> int:
     """Convert a probability into an integer out of 2**32, rounded down."""
-    return share.numerator * WHOLE // share.denominator
+    return share.numerator * PROBABILITY_SCALE // share.denominator
 
 
 class Network:
@@ -173,7 +178,7 @@ class Network:
         self,
         offices: Sequence[OfficeId],
         links: Iterable[DirectedLink],
-        shape: Shape,
+        shape: DelayShape,
         stream: RandomStream,
         uplink_bps: int | None = None,
         delay_model: Plugin | None = None,

@@ -12,7 +12,7 @@ from msgspec import Struct
 from ipchain.consensus.authority.rotation import in_a_row
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS
-from ipchain.identity.key_changes import KeyRotation, change_of_act
+from ipchain.identity.key_changes import KeyRotation, to_signed_change
 from ipchain.identity.key_history import Renewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import MILLISECOND, Micros, OfficeId
@@ -60,7 +60,7 @@ class StoreReplacement(Struct):
             if missing_blocks == 1 and submitter is not None and not self._revoked:
                 # An idle Tendermint makes no further block by itself. Revoking the old key supplies it.
                 self._revoked = True
-                revocation = self.keys.revocation_of(self.office, rotation.old)
+                revocation = self.keys.build_consensus_revocation(self.office, rotation.old)
                 self.clients.submit(now, submitter, f"old-key/{rotation.old.hex()[:16]}", revocation)
             return False
 
@@ -76,7 +76,7 @@ class StoreReplacement(Struct):
             return False
         injector.replace_store(now, self.office)
         begins_epoch = MODELS[self.world.scenario.consensus.model].renewal_begins_epoch
-        injector.renew_key(now, Renewal(height, change_of_act(self._build_rotation(current_key)), begins_epoch))
+        injector.renew_key(now, Renewal(height, to_signed_change(self._build_rotation(current_key)), begins_epoch))
         return True
 
     def _find_submitter(self) -> OfficeId | None:

@@ -60,7 +60,7 @@ class OfficeClock:
                 self._base_time = now
         return reading - reading % self._step_us if self._step_us else reading
 
-    def is_right_from(self, now: Micros) -> bool:
+    def is_correct_from(self, now: Micros) -> bool:
         """Return whether the clock has no errors and has finished slewing."""
         return not self.errors and self.reads(now) == now
 

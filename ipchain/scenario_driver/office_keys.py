@@ -19,15 +19,15 @@ from ipchain.identity.key_changes import (
     RevokeKey,
     RotateKey,
     SignedChange,
-    act_of_change,
-    signature_of,
+    sign_key_change,
+    to_key_act,
 )
-from ipchain.identity.key_history import KeyHistory, first_keys
+from ipchain.identity.key_history import KeyHistory, build_initial_key_history
 from ipchain.identity.keys import Ed25519Signer, Signer, simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.ledger.transaction import Transaction, sign_under
+from ipchain.ledger.transaction import Transaction, sign_with_named_key
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.state import Request, encode_request
 from ipchain.scenario.model import Scenario
@@ -52,29 +52,29 @@ NO_KEY: Final = "no-key"
 """The reason for refusing the step of a thief who has no key."""
 
 
-def simulated_network(scenario: Scenario) -> str:
+def format_simulated_network(scenario: Scenario) -> str:
     """Return the network name that simulated signatures cover. No real network has a slash in its name."""
     return f"simulated/{scenario.name}/{scenario.ledger}" if scenario.ledger else f"simulated/{scenario.name}"
 
 
-def secret_of(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> Secret:
+def derive_secret_key(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> Secret:
     """Derive a simulated office's secret key from the seed. The first event key is that of its Ed25519 signer."""
     if role is KeyRole.EVENT and not number:
         return Secret(simulated_seed(scenario.whole.seed, office))
     return Secret(simulated_seed(scenario.whole.seed, OfficeId(f"{office}/{role.value}/{number}")))
 
 
-def public_half(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> bytes:
+def derive_public_key(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> bytes:
     """Derive a simulated office's public key for this role. `number` counts its keys from 0."""
-    return Ed25519Signer(office, "", secret_of(scenario, office, role, number).expose()).public_key
+    return Ed25519Signer(office, "", derive_secret_key(scenario, office, role, number).expose()).public_key
 
 
-def simulated_keys(scenario: Scenario) -> KeyHistory:
+def derive_initial_keys(scenario: Scenario) -> KeyHistory:
     """Derive the keys with which the offices of a scenario begin."""
-    return first_keys(
-        simulated_network(scenario),
+    return build_initial_key_history(
+        format_simulated_network(scenario),
         {
-            office.code: PublicKeys(*(public_half(scenario, office.code, role) for role in KeyRole))
+            office.code: PublicKeys(*(derive_public_key(scenario, office.code, role) for role in KeyRole))
             for office in scenario.offices
         },
     )
@@ -156,7 +156,7 @@ class OfficeKeys:
             self._recovery_key_numbers[event.owner] = next(
                 number
                 for number in count(1)
-                if public_half(self._scenario, event.owner, KeyRole.RECOVERY, number) == new_key
+                if derive_public_key(self._scenario, event.owner, KeyRole.RECOVERY, number) == new_key
             )
         elif event.role == KeyRole.CONSENSUS.value and event.new:
             self._consensus_keys.setdefault(event.owner, {})[bytes.fromhex(event.new)] = event.height
@@ -193,17 +193,17 @@ class OfficeKeys:
 
     def consensus_key(self, office: OfficeId) -> bytes:
         """Return the office's newest consensus key on the ledger or in the consortium file."""
-        first_key = public_half(self._scenario, office, KeyRole.CONSENSUS)
+        first_key = derive_public_key(self._scenario, office, KeyRole.CONSENSUS)
         return next(reversed(self._consensus_keys.get(office, {})), first_key)
 
     def blocks_until_valid(self, office: OfficeId, key: bytes) -> int:
         """Count the blocks that the ledger still needs before this new consensus key is valid."""
         return max(0, self._consensus_keys[office][key] - self._height)
 
-    def revocation_of(self, office: OfficeId, key: bytes) -> KeyAct:
+    def build_consensus_revocation(self, office: OfficeId, key: bytes) -> KeyAct:
         """Build the revocation of this consensus key, signed with the recovery key."""
         change = RevokeKey(office, KeyRole.CONSENSUS, key, None)
-        return act_of_change(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
+        return to_key_act(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
 
     def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False, replaces: bytes = b"") -> KeyAct:
         """Generate a new key, add it to the office's key ring, and return the signed rotation.
@@ -213,31 +213,31 @@ class OfficeKeys:
         old_number = self._key_numbers.get((office, role), 0)
         new_number = old_number + 1
         self._key_numbers[office, role] = new_number
-        new_key = public_half(self._scenario, office, role, new_number)
-        new_secret = secret_of(self._scenario, office, role, new_number)
-        network = simulated_network(self._scenario)
+        new_key = derive_public_key(self._scenario, office, role, new_number)
+        new_secret = derive_secret_key(self._scenario, office, role, new_number)
+        network = format_simulated_network(self._scenario)
         if role is not KeyRole.RECOVERY:
             # The recovery key is kept offline and signs only key changes.
             self._world.ring(office, role).put(new_key, Ed25519Signer(office, network, new_secret.expose()))
 
-        old_key = replaces or public_half(self._scenario, office, role, old_number)
+        old_key = replaces or derive_public_key(self._scenario, office, role, old_number)
         change = RotateKey(office, role, old_key, new_key)
-        new_signature = signature_of(change, network, office, new_secret)
+        new_signature = sign_key_change(change, network, office, new_secret)
         if by_recovery:
             recovery_signature = self._sign_with_recovery_key(change)
-            return act_of_change(SignedChange(change, by_new=new_signature, by_recovery=recovery_signature))
-        old_secret = secret_of(self._scenario, office, role, old_number)
-        return act_of_change(SignedChange(change, signature_of(change, network, office, old_secret), new_signature))
+            return to_key_act(SignedChange(change, by_new=new_signature, by_recovery=recovery_signature))
+        old_secret = derive_secret_key(self._scenario, office, role, old_number)
+        return to_key_act(SignedChange(change, sign_key_change(change, network, office, old_secret), new_signature))
 
     def _build_revocation(self, office: OfficeId, role: KeyRole, contested_after: Height | None = None) -> KeyAct:
-        old_key = public_half(self._scenario, office, role, self._key_numbers.get((office, role), 0))
+        old_key = derive_public_key(self._scenario, office, role, self._key_numbers.get((office, role), 0))
         change = RevokeKey(office, role, old_key, contested_after)
-        return act_of_change(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
+        return to_key_act(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
 
     def _sign_with_recovery_key(self, change: KeyChange) -> bytes:
         number = self._recovery_key_numbers.get(change.office, 0)
-        secret = secret_of(self._scenario, change.office, KeyRole.RECOVERY, number)
-        return signature_of(change, simulated_network(self._scenario), change.office, secret)
+        secret = derive_secret_key(self._scenario, change.office, KeyRole.RECOVERY, number)
+        return sign_key_change(change, format_simulated_network(self._scenario), change.office, secret)
 
     # ---- the thief -------------------------------------------------------------------------------
 
@@ -256,7 +256,7 @@ class OfficeKeys:
         number = next(self._forged_numbers)
         day = self._clients.legal_date(now).toordinal()
         content = Transaction(office, number, day, step.id, kind, payload)
-        entry = sign_under(key, simulated_network(self._scenario), content, signer)
+        entry = sign_with_named_key(key, format_simulated_network(self._scenario), content, signer)
 
         running_offices = [peer.code for peer in self._scenario.offices if self._world.is_up(peer.code)]
         self._forgeries[entry.name] = Forgery(step, len(running_offices))

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from ipchain.adversary.attack_context import AttackContext
 from ipchain.adversary.blank_signatures import BlankSignatures
 from ipchain.adversary.byzantine_office import ByzantineOffice
-from ipchain.adversary.catalogue import behaviours_of
+from ipchain.adversary.catalogue import build_behaviours
 from ipchain.consensus.catalogue import MODELS, core_factory, model_of, next_epoch_of
 from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.identity.confidential import IdealCiphers, IdealTexts, TextCipher
@@ -26,13 +26,18 @@ from ipchain.random_streams import RandomStream
 from ipchain.rights import clauses
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.clauses import FIRST_EDITION
-from ipchain.scenario.checking.times import latest_start
-from ipchain.scenario.completing.guarantees import byzantine_offices, changes_keys, first_schemas, is_audited
-from ipchain.scenario.data.law_editions import InvalidLaw, edition_of, profiles_under
+from ipchain.scenario.checking.step_dates import find_latest_start_date
+from ipchain.scenario.completing.guarantees import (
+    changes_keys,
+    find_byzantine_offices,
+    find_initial_schemas,
+    is_audited,
+)
+from ipchain.scenario.data.law_editions import InvalidLaw, get_edition, load_profiles_under
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import refuse_signature_sizes
 from ipchain.scenario.sections.costs import SignatureSizes
-from ipchain.scenario_driver.office_keys import simulated_keys, simulated_network
+from ipchain.scenario.unsupported import refuse_signature_sizes
+from ipchain.scenario_driver.office_keys import derive_initial_keys, format_simulated_network
 
 InputHandler = Office | EquivocationDetector | ByzantineOffice
 """An office or a wrapper around it. All take the same inputs."""
@@ -41,7 +46,7 @@ InputHandler = Office | EquivocationDetector | ByzantineOffice
 def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> InputHandler:
     """Wrap the office in a detector if the scenario has Byzantine offices and the protocol signs its messages."""
     settings = scenario.consensus.settings
-    if not model_of(settings).message_table.questions or not byzantine_offices(scenario):
+    if not model_of(settings).message_table.questions or not find_byzantine_offices(scenario):
         return office
     return EquivocationDetector(office, config.me, settings, office.consensus_keys.verifier)
 
@@ -56,7 +61,7 @@ def make_byzantine(
         settings=scenario.consensus.settings,
         random=RandomStream(scenario.seed, f"adversary:{config.me}"),
         others=tuple(sorted(peer.code for peer in scenario.offices if peer.code != config.me)),
-        liars=byzantine_offices(scenario),
+        liars=find_byzantine_offices(scenario),
     )
     double_count = 0
 
@@ -68,16 +73,18 @@ def make_byzantine(
 
     blank_signatures = config.make_core if isinstance(config.make_core, BlankSignatures) else None
     byzantine_plugins = [plugin for plugin in scenario.plugins if plugin.kind == "liar"]
-    behaviours = behaviours_of(context, scenario.seed, scenario.consensus.plugin, byzantine_plugins, blank_signatures)
+    behaviours = build_behaviours(
+        context, scenario.seed, scenario.consensus.plugin, byzantine_plugins, blank_signatures
+    )
     return ByzantineOffice(context, open_double, behaviours)
 
 
 Signatures = Literal["ideal", "ed25519"]
 
 
-def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[dict[OfficeId, Signer], Verifier]:
+def build_signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[dict[OfficeId, Signer], Verifier]:
     """Build a signer for each office, sorted by code, and one verifier for all."""
-    network = simulated_network(scenario)
+    network = format_simulated_network(scenario)
     offices = sorted(office.code for office in scenario.offices)
     if signatures == "ed25519":
         refuse_signature_sizes(scenario)
@@ -91,28 +98,31 @@ def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[di
     return {office: ideal.signer(office) for office in offices}, ideal
 
 
-def ideal_ciphers(scenario: Scenario, texts: IdealTexts | None = None) -> dict[OfficeId, TextCipher]:
+def build_ideal_ciphers(scenario: Scenario, texts: IdealTexts | None = None) -> dict[OfficeId, TextCipher]:
     """Build a simulated cipher for the confidential contents of each office, derived from the seed."""
     offices = [office.code for office in scenario.offices]
     ideal = IdealCiphers(scenario.seed, offices, texts)
     return {office: ideal.cipher(office) for office in offices}
 
 
-def office_configs(
+def build_office_configs(
     scenario: Scenario, signers: Mapping[OfficeId, Signer], verifier: Verifier, shared: SharedExecution | None
 ) -> dict[OfficeId, OfficeConfig]:
-    """Build the configuration of each office. `config_at_start` adds the records and the random stream of one start."""
+    """Build the configuration of each office.
+
+    `build_start_config` adds the records and the random stream of one start.
+    """
     model = MODELS[scenario.consensus.model]
     profiles = {office.code: office.legal for office in scenario.offices}
-    roster = first_roster(scenario)
+    roster = build_first_roster(scenario)
     next_epoch = next_epoch_of(scenario.consensus.settings)
-    make_core = core_maker(scenario)
-    schemas = first_schemas(scenario)
+    make_core = build_core_factory(scenario)
+    schemas = find_initial_schemas(scenario)
     # Follow the leader timeout, so that a lost relay costs no more than a lost leader.
     retransmit_after_us = scenario.consensus.relay_again_us or min(
         RETRANSMIT_AFTER_US, 2 * model.message_table.leader_timeout_us(scenario.consensus.settings)
     )
-    key_history = simulated_keys(scenario) if changes_keys(scenario) else None
+    key_history = derive_initial_keys(scenario) if changes_keys(scenario) else None
     start = _find_start_date(scenario, scenario.law)
 
     return {
@@ -146,30 +156,30 @@ def office_configs(
     }
 
 
-def first_roster(scenario: Scenario) -> Roster:
+def build_first_roster(scenario: Scenario) -> Roster:
     """Build the roster of members and observers before the first block, with their voting weights."""
     everyone = tuple(Member(office.code, weight=scenario.consensus.power_of(office)) for office in scenario.offices)
     return Roster(Membership(everyone).seating(scenario.consensus.members))
 
 
-def core_maker(scenario: Scenario) -> Callable[[CoreContext], Core]:
+def build_core_factory(scenario: Scenario) -> Callable[[CoreContext], Core]:
     """Return the function that builds each office's consensus core."""
     make_core = core_factory(scenario.consensus.settings, scenario.consensus.plugin)
     if is_audited(scenario):
-        from ipchain.audit.audited_core import audited  # noqa: PLC0415 - few runs are audited
+        from ipchain.audit.audited_core import add_auditors  # noqa: PLC0415 - few runs are audited
 
         clocks_are_right = not any(fault.kind == "skew" for fault in scenario.faults)
-        make_core = audited(
-            make_core, scenario.consensus.settings, byzantine_offices(scenario), clocks_are_right=clocks_are_right
+        make_core = add_auditors(
+            make_core, scenario.consensus.settings, find_byzantine_offices(scenario), clocks_are_right=clocks_are_right
         )
-    if not MODELS[scenario.consensus.model].message_table.kinds and byzantine_offices(scenario):
+    if not MODELS[scenario.consensus.model].message_table.kinds and find_byzantine_offices(scenario):
         make_core = BlankSignatures(make_core)
     return make_core
 
 
 def _read_law(scenario: Scenario, law: str) -> AdoptedLaw | None:
     try:
-        profiles = profiles_under(law, (office.code for office in scenario.offices))
+        profiles = load_profiles_under(law, (office.code for office in scenario.offices))
         return AdoptedLaw(profiles, _find_start_date(scenario, law), clauses.UNIQUE_REFERENCES.is_in(law))
     except InvalidLaw:
         return None
@@ -180,9 +190,9 @@ def _find_start_date(scenario: Scenario, law: str) -> date | None:
 
     `LAST_DAY` applies that bound to deployed offices only, whose ledger time counts from 1970.
     """
-    return latest_start(scenario) or (None if edition_of(law) == FIRST_EDITION else LAST_DAY)
+    return find_latest_start_date(scenario) or (None if get_edition(law) == FIRST_EDITION else LAST_DAY)
 
 
-def config_at_start(config: OfficeConfig, seed: int, start_number: int, records: Sequence[Record]) -> OfficeConfig:
+def build_start_config(config: OfficeConfig, seed: int, start_number: int, records: Sequence[Record]) -> OfficeConfig:
     """Build the configuration for one start of an office, with a new random stream and the records on its disk."""
     return replace(config, random=RandomStream(seed, f"office:{config.me}:{start_number}"), records=tuple(records))

@@ -12,7 +12,7 @@ from ipchain.scenario.sections.faults import Partition
 from ipchain.scenario_driver.topology import Pair
 
 
-def cut_links(partition: Partition, targets: tuple[OfficeId, ...], offices: Sequence[OfficeId]) -> list[Pair]:
+def list_cut_links(partition: Partition, targets: tuple[OfficeId, ...], offices: Sequence[OfficeId]) -> list[Pair]:
     """List the ordered pairs that the partition cuts. An office in none of the groups keeps all its links."""
     other_offices = tuple(office for office in offices if office not in targets)
     if partition.unheard is not None:

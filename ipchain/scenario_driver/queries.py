@@ -17,7 +17,7 @@ from ipchain.scenario_driver.host import Action, DriverHost
 RETRY_AFTER_US: Final[Micros] = SECOND
 
 
-def ask(
+def ask_when_free(
     world: DriverHost,
     now: Micros,
     office: OfficeId,
@@ -30,7 +30,7 @@ def ask(
     """
 
     def retry(then: Micros) -> None:
-        ask(world, then, office, build_query, on_reply)
+        ask_when_free(world, then, office, build_query, on_reply)
 
     if not world.is_free(office):
         world.at(now + RETRY_AFTER_US, retry)
@@ -131,7 +131,7 @@ class VoucherRound:
 
 WorldOf = Callable[[OfficeId], DriverHost]
 Verdicts = tuple[tuple[OfficeId, str], ...]
-Ended = Callable[[Micros, str, str, Verdicts], None]
+OnStepEnded = Callable[[Micros, str, str, Verdicts], None]
 """Called with the outcome, the reason for a failure, and the verdict of each office."""
 
 
@@ -152,10 +152,10 @@ def ask_when_known(
         else:
             on_reply(then, reply)
 
-    ask(world, now, office, lambda _: question, on_answer)
+    ask_when_free(world, now, office, lambda _: question, on_answer)
 
 
-def to_show(disclosed: DisclosedText, *, altered: bool) -> DisclosedText:
+def prepare_disclosed_text(disclosed: DisclosedText, *, altered: bool) -> DisclosedText:
     """Return the text as it was entered, or if `altered`, with a sentence added so that it no longer matches."""
     if not altered:
         return disclosed
@@ -163,7 +163,7 @@ def to_show(disclosed: DisclosedText, *, altered: bool) -> DisclosedText:
     return replace(disclosed, opening=altered_opening)
 
 
-class Disclosure:
+class DisclosureStep:
     """A `disclose` step: one office reads confidential contents, and others check them against their ledgers.
 
     `entered_by` is the office that entered the contents. The text never reaches the trace. If `enter` is given, it is
@@ -172,7 +172,7 @@ class Disclosure:
     """
 
     def __init__(
-        self, world_of: WorldOf, act: Disclose, entered_by: OfficeId, on_ended: Ended, enter: Action | None = None
+        self, world_of: WorldOf, act: Disclose, entered_by: OfficeId, on_ended: OnStepEnded, enter: Action | None = None
     ) -> None:
         self._enter: Final = enter
         self._text: DisclosedText | None = None
@@ -199,7 +199,9 @@ class Disclosure:
     def show(self, now: Micros) -> None:
         """Let the other offices check the contents."""
         assert self._text is not None, self._act
-        check = ContentsCheck(to_show(self._text, altered=self._act.altered), keep=self._enter is not None)
+        check = ContentsCheck(
+            prepare_disclosed_text(self._text, altered=self._act.altered), keep=self._enter is not None
+        )
         for office in self._act.to:
             ask_when_known(self._world_of, now, office, check, partial(self._on_verdict, office))
 

@@ -1,7 +1,7 @@
 """Draw random faults: the scenario's `chaos` gives their number and kinds, and the seed their times and targets.
 
 They are drawn before the run, so the world, the checkers and the report see the same list. The fuzzer also uses
-`DRAWN`.
+`FAULT_DRAWERS`.
 """
 
 from collections.abc import Callable, Mapping
@@ -13,10 +13,10 @@ from typing import Final, get_args
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, SECOND, OfficeId
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.completing.captions import fault_caption
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.captions import format_fault_caption
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.faults import (
     Busy,
     Chaos,
@@ -36,16 +36,16 @@ from ipchain.scenario.sections.faults import (
     TargetRole,
 )
 
-Draw = Callable[[RandomStream, tuple[OfficeId, ...], int], FaultDetails]
+FaultDrawer = Callable[[RandomStream, tuple[OfficeId, ...], int], FaultDetails]
 """Draws one fault from a random stream, the sorted offices, and the number of faults that the model tolerates."""
 
 
-def with_chaos(scenario: Scenario) -> Scenario:
+def expand_random_faults(scenario: Scenario) -> Scenario:
     """Replace the scenario's `chaos` with the faults drawn for it. Those of `storm` are `storm-1`, `storm-2`, ..."""
-    names = Names({office.code: office.name for office in scenario.offices})
+    names = DisplayNames({office.code: office.name for office in scenario.offices})
     random_faults = [
-        replace(fault, say=fault_caption(fault, names))
-        for ledger in ledgers_of(scenario)
+        replace(fault, say=format_fault_caption(fault, names))
+        for ledger in split_by_ledger(scenario)
         for chaos in ledger.chaos
         for fault in _draw_faults(ledger, chaos)
     ]
@@ -61,7 +61,7 @@ def _draw_faults(scenario: Scenario, chaos: Chaos) -> list[Fault]:
         kind = stream.choose(chaos.kinds)
         from_us = chaos.from_us + stream.below(max(1, chaos.until_us - chaos.from_us))
         for_us = 1 + stream.below(chaos.until_us - from_us) if from_us < chaos.until_us else 1
-        details = DRAWN[kind](stream, offices, tolerated)
+        details = FAULT_DRAWERS[kind](stream, offices, tolerated)
         faults.append(Fault(f"{chaos.id}-{number}", kind, details, from_us, None, for_us, "", chaos.line, chaos.ledger))
     return faults
 
@@ -143,7 +143,7 @@ def _draw_disk_fault(stream: RandomStream, offices: tuple[OfficeId, ...], _toler
     return DiskFault(_draw_office(stream, offices), stream.choose(troubles))
 
 
-DRAWN: Final[Mapping[FaultKind, Draw]] = MappingProxyType(
+FAULT_DRAWERS: Final[Mapping[FaultKind, FaultDrawer]] = MappingProxyType(
     {
         "partition": _draw_partition,
         "crash": _draw_crash,

@@ -29,21 +29,21 @@ from ipchain.trace import (
 )
 
 
-def right_shown(office: OfficeId, view: RightView) -> Iterator[Event]:
+def build_right_events(office: OfficeId, view: RightView) -> Iterator[Event]:
     """Yield the events that show one right according to this office's copy of the ledger."""
     yield RegisterShown(office, view.right, view.kind.value, view.owners, view.licensees, view.statuses)
     if view.classes:
-        yield items_shown(office, view)
+        yield build_items_event(office, view)
 
 
-def own_register_shown(
+def build_own_register_events(
     office: OfficeId, registers: Registers, rights: Sequence[RightId], today: date
 ) -> Iterator[Event]:
     """Yield the states, ranks, last days and accounts of these rights in the office's own register."""
     for right_id in rights:
         life = registers.life(right_id, office, today)
         if life is not None:
-            yield life_shown(life)
+            yield build_life_cycle_event(life)
             if life.ranks_from is not None:
                 yield RankShown(life.office, right_id, _format_date(life.ranks_from), life.route, life.basis, life.lost)
 
@@ -55,16 +55,16 @@ def own_register_shown(
 
     accounts = (account for right_id in rights for account in registers.accounts(right_id, office, today))
     unique_accounts = dict.fromkeys(accounts)
-    yield from map(duty_shown, unique_accounts)
+    yield from map(build_duty_event, unique_accounts)
 
 
-def deposit_shown(office: OfficeId, deposit: Deposited) -> DepositShown:
+def build_deposit_event(office: OfficeId, deposit: Deposited) -> DepositShown:
     """Build the event for a deposit in this office's copy of the ledger."""
     dates = map(_format_date, (deposit.day, deposit.release_on, deposit.published_on, deposit.erased_on))
     return DepositShown(office, deposit.office, deposit.reference, deposit.right, deposit.holders, *dates)
 
 
-def items_shown(office: OfficeId, view: RightView) -> ItemsShown:
+def build_items_event(office: OfficeId, view: RightView) -> ItemsShown:
     """Build the event that lists a right's classes, legal owners, challenges, interests, uses and rival deals."""
     owners_in_law = tuple((register, owners or ()) for register, owners in view.owners_in_law)
     challenges = tuple(
@@ -114,7 +114,7 @@ def items_shown(office: OfficeId, view: RightView) -> ItemsShown:
     )
 
 
-def duty_shown(account: Account) -> DutyShown:
+def build_duty_event(account: Account) -> DutyShown:
     """Build the event for the account of one duty."""
     fields = asdict(account)
     for name in ("due_on", "plain_until", "last_day", "ended_on", "right_ended_on"):
@@ -122,7 +122,7 @@ def duty_shown(account: Account) -> DutyShown:
     return DutyShown(**fields)
 
 
-def effect_shown(dealing: EffectView) -> EffectShown:
+def build_effect_event(dealing: EffectView) -> EffectShown:
     """Build the event for the legal effect of one dealing at one office."""
     effect = dealing.effect
     return EffectShown(
@@ -147,7 +147,7 @@ def effect_shown(dealing: EffectView) -> EffectShown:
     )
 
 
-def life_shown(life: LifeView) -> LifeShown:
+def build_life_cycle_event(life: LifeView) -> LifeShown:
     """Build the event for the life cycle of a right in one office's register."""
     return LifeShown(
         office=life.office,

@@ -15,9 +15,9 @@ from msgspec import Struct
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream, ReadAhead
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.network import Jitter, Link, Network, delays_between
+from ipchain.scenario.sections.network import Jitter, Link, Network, compute_delays
 from ipchain.scenario_driver import network as model
-from ipchain.scenario_driver.network import DirectedLink, out_of_whole
+from ipchain.scenario_driver.network import DirectedLink, scale_probability
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -47,7 +47,7 @@ class Topology(Struct, frozen=True):
         With a graph, build the links of all pairs, because any route may change.
         """
         if self.graph is not None:
-            links = route_links(self.graph, severed)
+            links = build_route_links(self.graph, severed)
         else:
             direct = self.direct
             links = {pair: direct[pair].without_faults() for pair in pairs if pair in direct}
@@ -68,23 +68,25 @@ class Topology(Struct, frozen=True):
             self.offices, self.links(), settings.shape, stream, settings.uplink_bps, settings.delay_model
         )
 
-    def groups_left(self, severed: frozenset[Pair]) -> Groups | None:
+    def find_connected_groups(self, severed: frozenset[Pair]) -> Groups | None:
         """Find the groups that are still connected. Return None in a mesh, where they are the groups of the fault."""
-        return None if self.graph is None else groups_left(self.graph, severed)
+        return None if self.graph is None else find_connected_groups(self.graph, severed)
 
 
-def topology_of(scenario: Scenario) -> Topology:
+def build_topology(scenario: Scenario) -> Topology:
     """Build the topology of a scenario."""
     offices = tuple(sorted(office.code for office in scenario.offices))
     settings = scenario.network
-    delays_us = delays_between(scenario.offices, settings)
+    delays_us = compute_delays(scenario.offices, settings)
     if settings.topology == "links":
-        return Topology(offices, settings, graph=link_graph(offices, settings, delays_us))
-    direct = {(link.sender, link.receiver): link for link in mesh_links(offices, settings, delays_us)}
+        return Topology(offices, settings, graph=build_link_graph(offices, settings, delays_us))
+    direct = {(link.sender, link.receiver): link for link in build_mesh_links(offices, settings, delays_us)}
     return Topology(offices, settings, direct)
 
 
-def mesh_links(offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]) -> list[DirectedLink]:
+def build_mesh_links(
+    offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]
+) -> list[DirectedLink]:
     """Build one direct link for every ordered pair, with the settings of listed links applied."""
     listed_links = _index_by_pair(network.links)
     return [
@@ -95,7 +97,7 @@ def mesh_links(offices: Sequence[OfficeId], network: Network, delays_us: Mapping
     ]
 
 
-def link_graph(
+def build_link_graph(
     offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]
 ) -> "nx.DiGraph[OfficeId]":
     """Build the graph of offices and listed links. Each edge carries its `link`, and is weighted by `delay_us`."""
@@ -111,7 +113,7 @@ def link_graph(
     return graph
 
 
-def route_links(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
+def build_route_links(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
     """Build for every ordered pair one link that is equivalent to its best route without the `severed` links.
 
     A pair without a route gets a closed link.
@@ -134,7 +136,7 @@ def route_links(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict
     return links
 
 
-def groups_left(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> tuple[tuple[OfficeId, ...], ...]:
+def find_connected_groups(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> tuple[tuple[OfficeId, ...], ...]:
     """Find the groups of offices that still reach one another both ways, each sorted by code, the largest first."""
     import networkx as nx  # noqa: PLC0415 - see above
 
@@ -149,8 +151,8 @@ def _build_direct_link(
     """Build a link from the network's settings, overridden by those of the `listed` link if there is one."""
     base_us = delay_us
     jitter = network.jitter
-    loss = network.loss_of(sender, receiver)
-    samples = network.samples_of(sender, receiver)
+    loss = network.compute_loss(sender, receiver)
+    samples = network.find_samples(sender, receiver)
     bandwidth_bps = network.bandwidth_bps
     if listed is not None:
         if listed.delay_us is not None:
@@ -168,8 +170,8 @@ def _build_direct_link(
         receiver,
         base_us=base_us,
         spread_us=_compute_spread_us(base_us, jitter),
-        loss=out_of_whole(loss),
-        duplicate=out_of_whole(network.duplicate),
+        loss=scale_probability(loss),
+        duplicate=scale_probability(network.duplicate),
         disorder_us=base_us,
         bandwidth_bps=bandwidth_bps,
         offsets_us=tuple(sample_us - samples.median_us for sample_us in samples.delays_us) if samples else (),
@@ -186,7 +188,7 @@ def _combine_hops(sender: OfficeId, receiver: OfficeId, hops: Sequence[DirectedL
         receiver,
         base_us=sum(hop.base_us for hop in hops),
         spread_us=sum(hop.spread_us for hop in hops),
-        loss=out_of_whole(1 - delivery_probability),
+        loss=scale_probability(1 - delivery_probability),
         duplicate=max(hop.duplicate for hop in hops),
         disorder_us=max(hop.disorder_us for hop in hops),
         bandwidth_bps=min(bandwidths, default=None),

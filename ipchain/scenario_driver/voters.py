@@ -17,8 +17,8 @@ from ipchain.governance.tally import CHOICES
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.sections.voters import DRAWN, PREFIX, Voting
-from ipchain.scenario_driver.distributions import UNIT, exponential_at
+from ipchain.scenario.sections.voters import DRAWN, LOAD_MOTION_PREFIX, Voting
+from ipchain.scenario_driver.distributions import TABLE_UNIT, compute_exponential_quantile
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import LOAD_MODELS, LoadContext, Submit
 from ipchain.structs import replaceable
@@ -74,7 +74,7 @@ def drawn_vote(motion: VoterContext) -> Vote | None:
         choice = motion.line
     else:
         choice = "yes" if supports else "no"
-    return Vote(choice, motion.delay_us * exponential_at(motion.random.one16()) // UNIT)
+    return Vote(choice, motion.delay_us * compute_exponential_quantile(motion.random.one16()) // TABLE_UNIT)
 
 
 def _draw_bool(probability: Fraction, stream: RandomStream) -> bool:
@@ -108,7 +108,7 @@ class Voters:
         due = next(arrivals)
 
         def propose(now: Micros) -> None:
-            name = f"{PREFIX}{number}"
+            name = f"{LOAD_MOTION_PREFIX}{number}"
             office = load.at_offices[(number - 1) % len(load.at_offices)]
             self._world.record(now, Requested(name, False, office, "propose", name, due))
             self._submit(now, office, name, Motion(name, Upgrade(f"motion {number}")))
@@ -119,7 +119,7 @@ class Voters:
 
     def _on_motion_opened(self, now: Micros, event: Event) -> None:
         assert isinstance(event, MotionOpened)
-        if not event.motion.startswith(PREFIX) or event.office not in dict(event.entitled):
+        if not event.motion.startswith(LOAD_MOTION_PREFIX) or event.office not in dict(event.entitled):
             return
         if (event.motion, event.office) in self._polled:
             return
@@ -151,7 +151,7 @@ class Voters:
 
         context = VoterContext(
             office=office,
-            number=int(opened.motion.removeprefix(PREFIX)),
+            number=int(opened.motion.removeprefix(LOAD_MOTION_PREFIX)),
             proposer=opened.proposer,
             open_for_us=opened.closes_at - opened.opened_at,
             turnout=voter.turnout,

@@ -11,7 +11,7 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
-from ipchain.sentences.catalogue import Language, section
+from ipchain.sentences.catalogue import Language, load_section
 from ipchain.structs import replaceable
 
 Unit = Literal["time", "entries", "count", "share", "per second", "bytes", "kappa"]
@@ -30,12 +30,12 @@ class Amount(Struct, frozen=True):
 
     def in_language(self, language: Language) -> str:
         """Format the value with its unit in this language."""
-        return translate_units(figure(self.value, self.unit), language)
+        return translate_units(format_metric_value(self.value, self.unit), language)
 
 
 def translate_units(notation: str, language: Language) -> str:
     """Replace the units in `2 min 30 s`, `75 %` or `3 / s` by those of the language's section `units`."""
-    units = section(language, "units")
+    units = load_section(language, "units")
 
     def replace(match: re.Match[str]) -> str:
         unit = match["unit"]
@@ -50,10 +50,10 @@ def translate_units(notation: str, language: Language) -> str:
     return _QUANTITY.sub(replace, notation) if units else notation
 
 
-def readable(time_us: Micros) -> str:
+def format_readable_time(time_us: Micros) -> str:
     """Format a duration or time in the largest fitting unit: `1.2 s`, `2 min 30 s`. Above 1 s, drop microseconds."""
     if time_us < 0:
-        return f"-{readable(-time_us)}"
+        return f"-{format_readable_time(-time_us)}"
     if time_us == 0:
         return "0 s"
     if time_us < MILLISECOND:
@@ -70,38 +70,38 @@ def readable(time_us: Micros) -> str:
     return f"{minutes} min {_format_decimal(remainder_ms, 1_000)} s"
 
 
-def share(value: Fraction) -> str:
+def format_as_percentage(value: Fraction) -> str:
     """Format a share as a percentage, rounded down to two decimals: `99.99 %`."""
     hundredths = value.numerator * 10_000 // value.denominator
     return f"{_format_decimal(hundredths, 100)} %"
 
 
-def figure(value: Fraction, unit: Unit) -> str:
+def format_metric_value(value: Fraction, unit: Unit) -> str:
     """Format a value in the unit of its metric, truncated to three decimals."""
     match unit:
         case "time":
-            return readable(int(value)) if value < HOUR else f"{number(value / HOUR)} h"
+            return format_readable_time(int(value)) if value < HOUR else f"{format_truncated_number(value / HOUR)} h"
         case "share":
-            return share(value)
+            return format_as_percentage(value)
         case "per second":
-            return f"{number(value)} / s"
+            return f"{format_truncated_number(value)} / s"
         case "bytes":
             unit_bytes, symbol = next((size for size in LARGE_SIZES if value >= size[0]), (1, "B"))
-            return f"{number(value / unit_bytes)} {symbol}"
+            return f"{format_truncated_number(value / unit_bytes)} {symbol}"
         case "entries":
-            return f"{number(value)} {'entry' if value == 1 else 'entries'}"
+            return f"{format_truncated_number(value)} {'entry' if value == 1 else 'entries'}"
         case "count" | "kappa":
-            return number(value)
+            return format_truncated_number(value)
 
 
-def number(value: Fraction) -> str:
+def format_truncated_number(value: Fraction) -> str:
     """Format a number, truncated to three decimals: `12`, `3.125`."""
     if value < 0:
-        return f"-{number(-value)}"
+        return f"-{format_truncated_number(-value)}"
     return _format_decimal(value.numerator * 1_000 // value.denominator, 1_000)
 
 
-def rate_figure(rate: float) -> str:
+def format_measured_rate(rate: float) -> str:
     """Format a measured rate, as an integer from 100 on and otherwise with three digits: `1,400`, `2.05`."""
     return f"{rate:,.0f}" if rate >= 100 else f"{rate:.3g}"
 
@@ -125,6 +125,6 @@ def _format_decimal(amount: int, unit: int) -> str:
     return f"{integer_part}.{remainder:0{digits}d}".rstrip("0")
 
 
-def in_currency(amount: int, currency: str) -> str:
+def format_currency_amount(amount: int, currency: str) -> str:
     """Format an amount of money, the same in every language: `1,000 USD`."""
     return f"{amount:,} {currency}"

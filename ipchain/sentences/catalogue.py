@@ -33,47 +33,47 @@ _PLAIN_ROW: Final = re.compile(r"""\n"?([\w.:+-]+)"? = (?:"((?:[^"\\\n]++|\\")*)
 """A key and one line of text in double or single quotes, in which only quotes are escaped."""
 
 
-def language_of(code: str) -> Language:
+def parse_language(code: str) -> Language:
     """Validate a language code that a user gave. Raise UsageError if the language has no file."""
     if code not in LANGUAGES:
         available = ", ".join(
-            f"{language} ({section(language, 'language').get('name', language)})" for language in LANGUAGES
+            f"{language} ({load_section(language, 'language').get('name', language)})" for language in LANGUAGES
         )
         raise UsageError(f"there is no page in the language '{code}'; languages: {available}")
     return code
 
 
-def or_english(code: str) -> Language:
+def language_or_english(code: str) -> Language:
     """Return this language if it has a file, else English."""
     return code if code in LANGUAGES else ENGLISH
 
 
-def language_tag(language: Language) -> str:
+def get_language_tag(language: Language) -> str:
     """Return the BCP 47 tag for HTML's `lang` attribute."""
-    return section(language, "language").get("tag", language)
+    return load_section(language, "language").get("tag", language)
 
 
-def find(language: Language, section_name: str, key: str) -> str | None:
+def find_template(language: Language, section_name: str, key: str) -> str | None:
     """Find the template for a key in this language, else in English. Return None if neither has it."""
-    text = section(language, section_name).get(key)
-    return section(ENGLISH, section_name).get(key) if text is None else text
+    text = load_section(language, section_name).get(key)
+    return load_section(ENGLISH, section_name).get(key) if text is None else text
 
 
-def template(language: Language, section_name: str, key: str) -> str:
+def get_template(language: Language, section_name: str, key: str) -> str:
     """Return the template for a key that must exist, in this language or else in English."""
-    text = find(language, section_name, key)
+    text = find_template(language, section_name, key)
     if text is None:
         raise InvariantViolation("sentences.key-known", section=section_name, key=key)
     return text
 
 
-def word(language: Language, kind: str, code: str) -> str:
+def translate_word(language: Language, kind: str, code: str) -> str:
     """Translate a word of a closed list, such as `registered` of the kind `state`. Return an unknown code as it is."""
-    return find(language, f"word-{kind}", code) or code
+    return find_template(language, f"word-{kind}", code) or code
 
 
 @cache
-def section(language: Language, name: str) -> Mapping[str, str]:
+def load_section(language: Language, name: str) -> Mapping[str, str]:
     """Load the templates of one section, without fallback to English. An inline table gives keys `row.field`."""
     source = _read_sections(language).get(name, "")
     # Most sections have only plain rows. tomllib takes ten times as long, and every command would pay for that.
@@ -92,9 +92,11 @@ def section(language: Language, name: str) -> Mapping[str, str]:
     return templates
 
 
-def catalogue(language: Language) -> Mapping[str, str]:
+def load_catalogue(language: Language) -> Mapping[str, str]:
     """Load all templates of a language by `section.key`, without fallback to English."""
-    return {f"{name}.{key}": text for name in _read_sections(language) for key, text in section(language, name).items()}
+    return {
+        f"{name}.{key}": text for name in _read_sections(language) for key, text in load_section(language, name).items()
+    }
 
 
 @cache

@@ -4,7 +4,7 @@ from ipchain.rights.legal_profile import Fact
 from ipchain.sentences.sentence import Section
 
 
-def cited(fact: Fact[object]) -> str:
+def cite_fact(fact: Fact[object]) -> str:
     """Cite the source and article of a fact from `LegalProfile.fact`. The result can be used in any language."""
     source = with_article(fact.source, fact.article)
     if fact.borrowed_from is None:

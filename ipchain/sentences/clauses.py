@@ -10,7 +10,7 @@ from typing import Final
 from ipchain.names import SECOND, Micros
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText, in_every_language
-from ipchain.sentences.reasons import OF_REQUESTS, OF_VOTES, of_step
+from ipchain.sentences.reasons import REQUEST_REASONS, VOTE_REASONS, find_step_reason
 from ipchain.sentences.sentence import Section, Sentence, translate
 
 answer_clause: Final = Section("answer")
@@ -23,7 +23,7 @@ legal_clause: Final = Section("law")
 _EVENT_CLAUSE_PREFIXES: Final = ("priority-", "law-priority", "asked-", "deposit-")
 """The key prefixes of legal clauses about a past event. All others describe the last day of the run."""
 
-MOST_LISTED: Final = 8
+MAX_LISTED: Final = 8
 """A longer list ends with "and 5 more"."""
 
 _COMMON_WORDS: Final = frozenset(
@@ -55,10 +55,10 @@ def make_literal_clause(text: str | LocalizedText) -> Sentence:
 
 
 def join_with_and(items: Iterable[Sentence]) -> Sentence:
-    """Join clauses as `a, b and c`. Abbreviate a list of more than `MOST_LISTED`."""
+    """Join clauses as `a, b and c`. Abbreviate a list of more than `MAX_LISTED`."""
     clauses = tuple(items)
-    if len(clauses) > MOST_LISTED:
-        listed_count = MOST_LISTED - 2
+    if len(clauses) > MAX_LISTED:
+        listed_count = MAX_LISTED - 2
         return answer_clause("list-and-more", items=clauses[:listed_count], count=len(clauses) - listed_count)
     return answer_clause("list", items=clauses)
 
@@ -68,7 +68,7 @@ def join_clauses(clauses: Iterable[Sentence | None]) -> Sentence:
     return answer_clause("clauses", clauses=tuple(filter(None, clauses)))
 
 
-def dated(clause: Sentence, on: date, key: str = "as-of") -> Sentence:
+def with_as_of_date(clause: Sentence, on: date, key: str = "as-of") -> Sentence:
     """Add to a clause the date as of which it holds, if it makes a legal claim."""
     if not makes_legal_claim(clause):
         return clause
@@ -112,9 +112,9 @@ def as_clause(sentence: str | LocalizedText) -> Sentence:
     return make_literal_clause(in_every_language(write))
 
 
-def reason(code: str, verb: str = "") -> Sentence:
+def describe_reason_code(code: str, verb: str = "") -> Sentence:
     """Describe why something was refused. Use the reason code itself where it has no sentence."""
-    sentence = of_step(code, verb) or OF_VOTES.get(code) or OF_REQUESTS.get(code)
+    sentence = find_step_reason(code, verb) or VOTE_REASONS.get(code) or REQUEST_REASONS.get(code)
     return make_literal_clause(code) if sentence is None else as_clause(sentence)
 
 

@@ -7,7 +7,7 @@ from functools import cache
 
 from msgspec import Struct
 
-from ipchain.sentences.catalogue import ENGLISH, Language, section, template
+from ipchain.sentences.catalogue import ENGLISH, Language, get_template, load_section
 
 
 class Sense(Struct, frozen=True):
@@ -19,23 +19,23 @@ class Sense(Struct, frozen=True):
 
 
 @cache
-def glossary(language: Language = ENGLISH) -> tuple[Sense, ...]:
+def load_glossary(language: Language = ENGLISH) -> tuple[Sense, ...]:
     """Load all rows of the glossary, in the order of the English file."""
-    row_keys = [key.removesuffix(".term") for key in section(ENGLISH, "terms") if key.endswith(".term")]
+    row_keys = [key.removesuffix(".term") for key in load_section(ENGLISH, "terms") if key.endswith(".term")]
     senses = []
     for row_key in row_keys:
-        fields = [template(language, "terms", f"{row_key}.{field}") for field in ("term", "area", "meaning")]
+        fields = [get_template(language, "terms", f"{row_key}.{field}") for field in ("term", "area", "meaning")]
         senses.append(Sense(*fields))
     return tuple(senses)
 
 
-def meanings(word: str) -> tuple[Sense, ...]:
+def find_meanings(word: str) -> tuple[Sense, ...]:
     """Find the meanings of an English word, ignoring case, hyphens and a plural s."""
     term = _normalise(word)
-    exact_matches = tuple(sense for sense in glossary() if _normalise(sense.term) == term)
+    exact_matches = tuple(sense for sense in load_glossary() if _normalise(sense.term) == term)
     if exact_matches or not term.endswith("s"):
         return exact_matches
-    return tuple(sense for sense in glossary() if _normalise(sense.term) == term[:-1])
+    return tuple(sense for sense in load_glossary() if _normalise(sense.term) == term[:-1])
 
 
 def _normalise(word: str) -> str:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct, defstruct
 
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language
-from ipchain.sentences.translation import translated, translations
+from ipchain.sentences.translation import load_translations, translate_text
 
 if TYPE_CHECKING:
 
@@ -26,7 +26,7 @@ class LocalizedText(_ByLanguage, frozen=True, kw_only=True):
     def in_language(self, language: Language) -> str:
         """Return the text in this language, else in English."""
         if self.own:
-            return translated(self.en, language)
+            return translate_text(self.en, language)
         return getattr(self, language, "") or self.en
 
     def is_in(self, language: Language) -> bool:
@@ -42,4 +42,6 @@ def in_every_language(write: Callable[[Language], str], *, own: bool = False) ->
 
 def with_translations(text: str) -> LocalizedText:
     """Build a localized text from English and its known translations. The other languages stay empty."""
-    return in_every_language(lambda language: text if language == ENGLISH else translations(language).get(text, ""))
+    return in_every_language(
+        lambda language: text if language == ENGLISH else load_translations(language).get(text, "")
+    )

@@ -7,12 +7,12 @@ from ipchain.sentences.sentence import Section, Sentence
 
 _say: Final = Section("models")
 
-BEYOND: Final = _say("caution-beyond")
-KEYS_BEYOND: Final = _say("caution-keys-beyond")
-NOBODY_LIED: Final = _say("caution-nobody-lied")
+BEYOND_FAULT_BOUND: Final = _say("caution-beyond")
+BEYOND_LINK_BOUND: Final = _say("caution-keys-beyond")
+NO_BYZANTINE_OFFICE: Final = _say("caution-nobody-lied")
 
 
-def model_promise(name: str, members: int, others: int = 0) -> Sentence:
+def describe_fault_tolerance(name: str, members: int, others: int = 0) -> Sentence:
     """Describe the faults that a model tolerates among `members` validators, beside `others` that do not validate."""
     model = MODELS[name]
     tolerated = model.tolerated(members)
@@ -26,12 +26,12 @@ def model_promise(name: str, members: int, others: int = 0) -> Sentence:
     return _say("promise-of-validators", promise=promise, others=others) if others else promise
 
 
-def who_orders(validators: tuple[str, ...], others: int) -> Sentence:
+def describe_validator_caution(validators: tuple[str, ...], others: int) -> Sentence:
     """Caution the reader that the tolerated faults are counted among the validators only."""
     return _say("caution-validators", offices=validators, count=len(validators), others=others)
 
 
-def model_caution(name: str) -> Sentence:
+def describe_model_caution(name: str) -> Sentence:
     """Describe what a reader must know of a model, which may be a plugin or a plugin's variant of a built-in one."""
     if name in MODELS:
         return _say(f"caution-{name}")

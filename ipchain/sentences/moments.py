@@ -11,7 +11,7 @@ def format_run_time(time_us: Micros) -> str:
     return f"{hours}:{minutes:02}:{seconds:02}" if hours else f"{minutes}:{seconds:02}"
 
 
-def wall(duration_us: Micros) -> str:
+def format_wall_time(duration_us: Micros) -> str:
     """Format a wall-clock duration, as exactly as is useful: `0.9 s`, `42 s`, `3 min 5 s`."""
     if duration_us < 10 * SECOND:
         return f"{duration_us / SECOND:.1f} s"
@@ -20,7 +20,7 @@ def wall(duration_us: Micros) -> str:
     return f"{duration_us // MINUTE} min {duration_us % MINUTE // SECOND} s"
 
 
-def figure(value: float, unit: str) -> str:
+def format_terminal_metric(value: float, unit: str) -> str:
     """Format a metric with its unit: times in seconds, shares in per cent, and anything else in its own unit."""
     if unit == "us":
         return f"{value / SECOND:.3f} s"

@@ -7,17 +7,17 @@ from typing import Final
 
 from ipchain.sentences.sentence import Section, Sentence
 
-OF_REGISTERS: Final = Section("reasons")
-OF_VOTES: Final = Section("vote-reasons")
-UNREAD: Final = Section("unread")
-OF_REQUESTS: Final = Section("request-reasons")
+REGISTER_REASONS: Final = Section("reasons")
+VOTE_REASONS: Final = Section("vote-reasons")
+UNREAD_TEXT_REASONS: Final = Section("unread")
+REQUEST_REASONS: Final = Section("request-reasons")
 
 
-def of_step(code: str, verb: str) -> Sentence | None:
+def find_step_reason(code: str, verb: str) -> Sentence | None:
     """Find the sentence for the refusal of a step with this verb, or None if the code has none.
 
     `unreadable` refers to a confidential text only in a step that discloses or proves one.
     """
     if verb in {"disclose", "prove"}:
-        return UNREAD.get(code) or OF_REGISTERS.get(code)
-    return OF_REGISTERS.get(code) or UNREAD.get(code)
+        return UNREAD_TEXT_REASONS.get(code) or REGISTER_REASONS.get(code)
+    return REGISTER_REASONS.get(code) or UNREAD_TEXT_REASONS.get(code)

@@ -16,8 +16,8 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final, Self
 
 from ipchain.errors import InvariantViolation
-from ipchain.sentences.amounts import Amount, readable, translate_units
-from ipchain.sentences.catalogue import ENGLISH, Language, find, section, template, word
+from ipchain.sentences.amounts import Amount, format_readable_time, translate_units
+from ipchain.sentences.catalogue import ENGLISH, Language, find_template, get_template, load_section, translate_word
 from ipchain.sentences.localized import LocalizedText, in_every_language
 
 if TYPE_CHECKING:
@@ -83,7 +83,9 @@ class Section(Mapping[str, Sentence]):
 
     def __call__(self, key: str, /, **facts: object) -> Sentence:
         """Build a sentence. A missing key or fact is a bug in ipchain."""
-        return Sentence(_fill_template(template(ENGLISH, self.name, key), facts, ENGLISH, str), self.name, key, facts)
+        return Sentence(
+            _fill_template(get_template(ENGLISH, self.name, key), facts, ENGLISH, str), self.name, key, facts
+        )
 
     def __getitem__(self, key: str) -> Sentence:
         if key not in self:
@@ -91,13 +93,13 @@ class Section(Mapping[str, Sentence]):
         return self(key)
 
     def __contains__(self, key: object) -> bool:
-        return key in section(ENGLISH, self.name)
+        return key in load_section(ENGLISH, self.name)
 
     def __iter__(self) -> Iterator[str]:
-        return iter(section(ENGLISH, self.name))
+        return iter(load_section(ENGLISH, self.name))
 
     def __len__(self) -> int:
-        return len(section(ENGLISH, self.name))
+        return len(load_section(ENGLISH, self.name))
 
 
 class Count(int):
@@ -123,13 +125,15 @@ def format_fact(fact: object, spec: str, language: Language, escape: _Escape = s
             text = _render(fact, language, escape)
             return text[:1].upper() + text[1:]
         case "t" if isinstance(fact, int):  # a time in microseconds
-            return escape(translate_units(readable(fact), language))
+            return escape(translate_units(format_readable_time(fact), language))
         case "u" if isinstance(fact, str):  # a quantity with English units
             return escape(translate_units(fact, language))
         case "c" if isinstance(fact, int):  # a number of checks
-            return _fill_template(template(language, "language", "checks"), {"count": fact}, language, escape)
+            return _fill_template(get_template(language, "language", "checks"), {"count": fact}, language, escape)
         case "l" if isinstance(fact, tuple):  # a list that may be empty
-            return _render_list(fact, "comma", language, escape) or escape(template(language, "language", "empty-list"))
+            return _render_list(fact, "comma", language, escape) or escape(
+                get_template(language, "language", "empty-list")
+            )
         case "o" if isinstance(fact, tuple):  # owners with their shares
             shares = tuple(f"{party} {numerator}/{denominator}" for party, numerator, denominator in fact)
             return format_fact(shares, "l", language, escape)
@@ -139,7 +143,7 @@ def format_fact(fact: object, spec: str, language: Language, escape: _Escape = s
             singular, plural = spec.split("|")
             return escape(singular if fact == 1 else plural)
         case _ if isinstance(fact, str | int):
-            return escape(word(language, spec, str(fact)))
+            return escape(translate_word(language, spec, str(fact)))
     raise InvariantViolation("sentences.format-fits", format=spec, fact=fact)
 
 
@@ -147,7 +151,7 @@ def _render(fact: object, language: Language, escape: _Escape) -> str:
     if isinstance(fact, Amount | LocalizedText):
         return escape(fact.in_language(language))
     if isinstance(fact, Sentence):
-        template_text = find(language, fact.section, fact.key)
+        template_text = find_template(language, fact.section, fact.key)
         if template_text is not None:
             return _fill_template(template_text, fact.facts, language, escape)
     return escape(fact)
@@ -173,26 +177,26 @@ def _split_template(template_text: str) -> tuple[str, tuple[tuple[str, str | Non
 def _render_list(facts: tuple[object, ...], spec: str, language: Language, escape: _Escape) -> str:
     items = [_render(fact, language, escape) for fact in facts]
     if spec in {"and", "also"}:  # a conjunction joins the last two items
-        items[-2:] = [escape(template(language, "language", spec)).join(items[-2:])]
-    return escape(template(language, "language", _LIST_FORMATS[spec])).join(items)
+        items[-2:] = [escape(get_template(language, "language", spec)).join(items[-2:])]
+    return escape(get_template(language, "language", _LIST_FORMATS[spec])).join(items)
 
 
-def packed(finding: str) -> dict[str, Any] | None:
+def pack_finding(finding: str) -> dict[str, Any] | None:
     """Convert a check's finding to JSON values, for storage. Return None for a plain string, which has no key."""
     if not isinstance(finding, Sentence):
         return None
     return {"say": finding.key, "facts": {name: _pack_fact(value) for name, value in finding.facts.items()}}
 
 
-def unpacked(stored: dict[str, Any]) -> Sentence:
-    """Restore a finding from the JSON values of `packed`."""
+def unpack_finding(stored: dict[str, Any]) -> Sentence:
+    """Restore a finding from the JSON values of `pack_finding`."""
     return Section(OBSERVED)(stored["say"], **{name: _unpack_fact(value) for name, value in stored["facts"].items()})
 
 
 def _pack_fact(value: object) -> Any:
     match value:
         case Sentence():
-            return packed(value)
+            return pack_finding(value)
         case Amount():
             return {"amount": str(value.value), "unit": value.unit}
         case tuple():
@@ -206,7 +210,7 @@ def _pack_fact(value: object) -> Any:
 def _unpack_fact(value: Any) -> object:
     match value:
         case {"say": _, "facts": _}:
-            return unpacked(value)
+            return unpack_finding(value)
         case {"amount": text, "unit": unit}:
             return Amount(Fraction(text), unit)
         case list():

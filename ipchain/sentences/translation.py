@@ -12,25 +12,25 @@ from typing import Final
 
 from ipchain.sentences.catalogue import ENGLISH, Language
 
-VALUE: Final = "{}"
+VALUE_PLACEHOLDER: Final = "{}"
 """The placeholder for a value in the English of a message."""
 _PHRASE: Final = re.compile(r"\b[a-z]+ [a-z]+\b")
 
 
-def translated(text: str, language: Language) -> str:
+def translate_text(text: str, language: Language) -> str:
     """Translate exactly this text, however its lines are broken. Return it unchanged if it has no translation."""
-    return translations(language).get(" ".join(text.split()), text)
+    return load_translations(language).get(" ".join(text.split()), text)
 
 
-def translated_message(message: str, language: Language) -> str | None:
+def translate_message(message: str, language: Language) -> str | None:
     """Translate a message and the values in it. Return None if it has no translation, or one of its values has none.
 
     A language without any translations, such as English, gets the message itself.
     """
-    by_english = translations(language)
+    by_english = load_translations(language)
     if not by_english:
         return message
-    if message in by_english and VALUE not in message:
+    if message in by_english and VALUE_PLACEHOLDER not in message:
         return by_english[message]
 
     for pattern, translation in _compile_messages(language):
@@ -52,11 +52,11 @@ def _translate_value(match: re.Match[str], group: int, language: Language) -> st
     is_quoted = match.string.endswith("'", 0, match.start(group))
     if is_quoted:
         return value
-    return translated_message(value, language) if _PHRASE.search(value) else translated(value, language)
+    return translate_message(value, language) if _PHRASE.search(value) else translate_text(value, language)
 
 
 @cache
-def translations(language: Language) -> Mapping[str, str]:
+def load_translations(language: Language) -> Mapping[str, str]:
     """Load all translations into a language, by their English. Empty if the language has no such file."""
     if language == ENGLISH:
         return {}
@@ -73,10 +73,10 @@ def _compile_messages(language: Language) -> tuple[tuple[re.Pattern[str], str], 
 
     The longest come first, because a shorter one may match the same words.
     """
-    by_english = translations(language)
-    messages = [english for english in by_english if VALUE in english]
+    by_english = load_translations(language)
+    messages = [english for english in by_english if VALUE_PLACEHOLDER in english]
     patterns = []
     for english in sorted(messages, key=len, reverse=True):
-        pattern = "(.*?)".join(map(re.escape, english.split(VALUE)))
+        pattern = "(.*?)".join(map(re.escape, english.split(VALUE_PLACEHOLDER)))
         patterns.append((re.compile(pattern), by_english[english]))
     return tuple(patterns)

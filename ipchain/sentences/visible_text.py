@@ -69,17 +69,17 @@ def escape_controls(text: str) -> str:
     return text.translate(_ESCAPES)
 
 
-def markdown(text: str) -> str:
+def escape_markdown(text: str) -> str:
     """Escape the text so that Markdown shows it literally and on one line, with no link, table cell or tag."""
     return escape_controls(text).translate(_MARKDOWN_ESCAPES)
 
 
-def json_visible(document: bytes) -> bytes:
+def escape_json_controls(document: bytes) -> bytes:
     r"""Replace the control characters and direction marks of a JSON document by `\u` escapes of the same meaning."""
     return _HIGH_BYTES.sub(lambda match: match[0].decode().translate(_JSON_ESCAPES).encode(), document)
 
 
-def as_json(value: object, *, indented: bool = True) -> bytes:
+def encode_json_file(value: object, *, indented: bool = True) -> bytes:
     """Encode a value as a JSON file: UTF-8, with controls and direction marks escaped, and a final line feed."""
     document = msgspec.json.encode(value)
-    return json_visible(msgspec.json.format(document, indent=2) if indented else document) + b"\n"
+    return escape_json_controls(msgspec.json.format(document, indent=2) if indented else document) + b"\n"

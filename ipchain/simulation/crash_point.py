@@ -12,7 +12,7 @@ from msgspec import Struct
 from ipchain.consensus.core import Broadcast, Effect, Persist, Send
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
-from ipchain.scenario.sections.faults import Boundary
+from ipchain.scenario.sections.faults import CrashBoundary
 
 
 class CrashNow(Struct, frozen=True):
@@ -28,7 +28,7 @@ class Work(Struct, frozen=True):
 Effects = Sequence[Effect | CrashNow | Work]
 
 
-def cut_at(crash_point: Boundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
+def cut_at_crash_point(crash_point: CrashBoundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
     """Return the effects up to the crash point, followed by `CrashNow`, or None if they do not reach that point."""
     return _CUTS[crash_point](effects, peers)
 
@@ -82,7 +82,7 @@ def _crash_before(effects: Effects, index: int | None) -> Effects | None:
     return None if index is None else [*effects[:index], CrashNow()]
 
 
-_CUTS: Final[Mapping[Boundary, Callable[[Effects, Sequence[OfficeId]], Effects | None]]] = {
+_CUTS: Final[Mapping[CrashBoundary, Callable[[Effects, Sequence[OfficeId]], Effects | None]]] = {
     "before-persist": _cut_before_persist,
     "after-persist": _cut_after_persist,
     "half-sent": _cut_half_sent,

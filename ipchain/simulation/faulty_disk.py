@@ -15,7 +15,15 @@ from typing import Final, assert_never
 from ipchain.consensus.core import Record
 from ipchain.names import Micros
 from ipchain.random_streams import RandomStream
-from ipchain.recovery.diagnosis import Action, Diagnosis, StoreFacts, StoreState, WitnessState, diagnose, facts_of
+from ipchain.recovery.diagnosis import (
+    Action,
+    Diagnosis,
+    StoreFacts,
+    StoreState,
+    WitnessState,
+    diagnose,
+    gather_store_facts,
+)
 from ipchain.recovery.record_chain import (
     KIND_CODES,
     Fault,
@@ -23,9 +31,9 @@ from ipchain.recovery.record_chain import (
     StoreIdentity,
     check_chain,
     digest_of_body,
-    seal,
+    seal_record,
 )
-from ipchain.recovery.record_kinds import KINDS, stored
+from ipchain.recovery.record_kinds import RECORD_KINDS, encode_for_store
 from ipchain.scenario.sections.faults import DiskTrouble
 from ipchain.simulation.disk import Disk
 from ipchain.simulation.sectors import Sectors
@@ -33,7 +41,7 @@ from ipchain.simulation.sectors import Sectors
 SLOW_FACTOR: Final = 100
 """How many times as long a sync takes on a slow disk."""
 
-LEAST_SYNC_US: Final[Micros] = 1_000
+MIN_SLOW_SYNC_US: Final[Micros] = 1_000
 """A slow disk multiplies at least this sync time, even if the scenario's disks take no time."""
 
 
@@ -124,7 +132,7 @@ class FaultyDisk(Disk):
         sectors = self._sectors
         chain_check = check_chain(sectors.entries(), self._genesis, witness=sectors.witness)
         state: WitnessState = "valid" if sectors.witness is not None else "missing"
-        diagnosis = diagnose(facts_of(chain_check, sectors.witness, witness=state, marks=self._marks))
+        diagnosis = diagnose(gather_store_facts(chain_check, sectors.witness, witness=state, marks=self._marks))
         match diagnosis.row.action:
             case Action.START:
                 pass
@@ -182,7 +190,9 @@ class FaultyDisk(Disk):
         assert fault.digest is not None
         assert fault.kind is not None
         self._records_by_hash[fault.digest] = record
-        self._sectors.put(RecordLink(place, fault.kind, fault.digest, fault.before, fault.chain), stored(record).body)
+        self._sectors.put(
+            RecordLink(place, fault.kind, fault.digest, fault.before, fault.chain), encode_for_store(record).body
+        )
 
     # ---- faults ----------------------------------------------------------------------------------
 
@@ -192,7 +202,7 @@ class FaultyDisk(Disk):
         self._active.setdefault(how, []).append(self.hits[how])
         match how:
             case "slow":
-                self.sync_us = max(self._usual_sync_us, LEAST_SYNC_US) * SLOW_FACTOR
+                self.sync_us = max(self._usual_sync_us, MIN_SLOW_SYNC_US) * SLOW_FACTOR
             case "failing":
                 self.is_full = True
             case "lost":
@@ -249,8 +259,8 @@ class FaultyDisk(Disk):
         self._syncs.clear()
 
     def _seal(self, record: Record) -> tuple[RecordLink, bytes]:
-        body = stored(record).body
-        link = seal(self._head, len(self._sectors) + 1, KIND_CODES[KINDS[type(record)]], body)
+        body = encode_for_store(record).body
+        link = seal_record(self._head, len(self._sectors) + 1, KIND_CODES[RECORD_KINDS[type(record)]], body)
         self._records_by_hash[link.digest] = record
         self._head = link.chain
         return link, body

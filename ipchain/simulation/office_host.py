@@ -30,21 +30,21 @@ from ipchain.office.config import OfficeConfig
 from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.office.footprint import RecordSizes, StoreSize
-from ipchain.office.history import blocks_of
+from ipchain.office.history import list_block_records
 from ipchain.office.messages import Relay
 from ipchain.office.office import Office
-from ipchain.recovery.replayed_events import replayed_events
+from ipchain.recovery.replayed_events import replay_block_events
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Boundary
+from ipchain.scenario.sections.faults import CrashBoundary
 from ipchain.scenario_driver.network import Network
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.scenario_driver.office_setup import (
     InputHandler,
-    config_at_start,
+    build_start_config,
     make_byzantine,
     with_equivocation_detector,
 )
-from ipchain.simulation.crash_point import CrashNow, Effects, Work, cut_at
+from ipchain.simulation.crash_point import CrashNow, Effects, Work, cut_at_crash_point
 from ipchain.simulation.disk import Disk
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.service_queue import Receiver
@@ -54,7 +54,7 @@ from ipchain.trace import NEVER, Lost, OfficePaused, OfficeResumed, OfficeStarte
 Input = Callable[[Micros], Effects]
 """A call into the office, made when the office is free."""
 
-Rest = tuple[Effects, int]
+PendingEffects = tuple[Effects, int]
 """The effects of an input, and the index of the first one that waits for the disk or the processor."""
 
 OnSent = Callable[[Micros, "OfficeHost", Sequence[OfficeId], Sequence[Micros]], None]
@@ -151,7 +151,7 @@ class OfficeHost:
         self.is_paused = False
         self.clock: OfficeClock | None = None
         """None while the clock is right."""
-        self.crash_point: Boundary | None = None
+        self.crash_point: CrashBoundary | None = None
         self.peer_ids: tuple[OfficeId, ...] = ()
         self.processor: Timing | None = None
         """None in a scenario without `costs`."""
@@ -175,7 +175,7 @@ class OfficeHost:
         self.timers = Timers(self, scheduler)
         self._waits = _Waits(self._continue_effects)
         self._behaviours: tuple[str, ...] = ()
-        self._suspended: Rest | None = None
+        self._suspended: PendingEffects | None = None
         """Where to continue after a sync that ended during a pause."""
 
     def connect(self, receivers: Mapping[OfficeId, Receiver]) -> None:
@@ -215,7 +215,7 @@ class OfficeHost:
         """Build the office from its durable records. It stays down if `make_office` returns None."""
         self.cancel_pending()
         self.clock = OfficeClock(now, self.clock.errors) if self.clock is not None and self.clock.errors else None
-        config = config_at_start(self.config, self._scenario.seed, self.start_number, self.records)
+        config = build_start_config(self.config, self._scenario.seed, self.start_number, self.records)
         office = self.office = make_office(config)
         self.input_handler = None if office is None else with_equivocation_detector(self._scenario, config, office)
         self.update_receiver()
@@ -235,11 +235,11 @@ class OfficeHost:
         if reported is None or reported >= office.height:
             self._trace.record(now, OfficeStarted(self.office_id, office.height, office.head.hex(), is_again))
             return
-        blocks = blocks_of(self.records)
+        blocks = list_block_records(self.records)
         self._trace.record(
             now, OfficeStarted(self.office_id, reported, blocks[reported].header.previous.hex(), is_again)
         )
-        for event in replayed_events(self.config, blocks, reported + 1):
+        for event in replay_block_events(self.config, blocks, reported + 1):
             self._trace.record(now, event)
 
     def start(self, now: Micros) -> None:
@@ -305,7 +305,10 @@ class OfficeHost:
     def carry_out(self, now: Micros, effects: Effects, effect_index: int = 0) -> None:
         """Carry out the effects from `effect_index` on. After a `Persist`, continue when the disk has synced."""
         if not effect_index:
-            if self.crash_point is not None and (cut := cut_at(self.crash_point, effects, self.peer_ids)) is not None:
+            if (
+                self.crash_point is not None
+                and (cut := cut_at_crash_point(self.crash_point, effects, self.peer_ids)) is not None
+            ):
                 self.crash_point, effects = None, cut
             if self.processor is not None:
                 effects = self.processor.timed(effects)
@@ -360,7 +363,7 @@ class OfficeHost:
         self.update_receiver()
         self._scheduler.put(until, self._waits, self.start_number, (effects, effect_index))
 
-    def _continue_effects(self, now: Micros, start_number: int, rest: Rest) -> None:
+    def _continue_effects(self, now: Micros, start_number: int, rest: PendingEffects) -> None:
         """The disk or the processor is done: carry out the remaining effects, which may have to wait again."""
         self._scheduler.now = now
         if start_number != self.start_number or self.office is None:
@@ -442,7 +445,7 @@ class OfficeHost:
         assert self.input_handler is not None
         if self.recording is not None:
             self.recording.reads(now, sender, self.office_id, message)
-        if self.clock is not None and self.clock.is_right_from(now):
+        if self.clock is not None and self.clock.is_correct_from(now):
             self.clock = None
             self.update_receiver()
         return self.input_handler.receive(now if self.clock is None else self.clock.reads(now), sender, message)
@@ -454,7 +457,7 @@ class OfficeHost:
     def _drop(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         self._trace.record_message(now, Lost(sender, self.office_id, type(message).__name__, "stopped"))
         if self.recording is not None:
-            self.recording.loses(sender, self.office_id, message)
+            self.recording.record_loss(sender, self.office_id, message)
         return NOTHING
 
 
@@ -463,7 +466,7 @@ class _Waits:
 
     __slots__ = ("receive",)
 
-    def __init__(self, go_on: Callable[[Micros, int, Rest], None]) -> None:
+    def __init__(self, go_on: Callable[[Micros, int, PendingEffects], None]) -> None:
         self.receive = go_on
 
 

@@ -20,11 +20,11 @@ from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
 from ipchain.office.state import Request
-from ipchain.office.used_references import OWN_RANGE
+from ipchain.office.used_references import FIRST_RESERVED_NUMBER
 from ipchain.random_streams import RandomStream
 from ipchain.recovery import restart
 from ipchain.recovery.diagnosis import Action, Diagnosis, StoreState
-from ipchain.recovery.new_store import continuing, decides_alone
+from ipchain.recovery.new_store import configure_for_new_store, decides_alone
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Crash, DiskFault, DiskTrouble
@@ -169,7 +169,9 @@ class Recovery:
         if not diagnosis.may_promise:
             return Learner(replace(config, make_core=self._model.learner), self._model.learner_messages)
         if me in self._store_heights:
-            config = continuing(config, self._model, host.start_number * OWN_RANGE, self._store_heights[me])
+            config = configure_for_new_store(
+                config, self._model, host.start_number * FIRST_RESERVED_NUMBER, self._store_heights[me]
+            )
         return Office(config)
 
     def begin(self, now: Micros, host: OfficeHost) -> None:

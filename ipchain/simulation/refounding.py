@@ -21,15 +21,15 @@ from ipchain.encoding import encode
 from ipchain.ledger.block import GENESIS, Batch
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.endorsements import REFOUND, Endorsed, Refounding
-from ipchain.office.history import blocks_of
+from ipchain.office.history import list_block_records
 from ipchain.office.messages import BlockRecord, SubmissionRecord
 from ipchain.office.office import Office
-from ipchain.recovery.replayed_events import without_consensus
-from ipchain.scenario.parts import after_refounding
+from ipchain.recovery.replayed_events import build_office_without_consensus
+from ipchain.scenario.parts import apply_refounding
 from ipchain.scenario.sections.steps import Refound
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.scenario_driver.office_setup import core_maker
+from ipchain.scenario_driver.office_setup import build_core_factory
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.recovery import Recovery
 from ipchain.simulation.scheduler import Scheduler
@@ -175,8 +175,8 @@ class Refoundings:
             return "member-absent"
         if reason := self._refusal_of_time(now, present, clause.after_us):
             return reason
-        holder = max(present, key=lambda code: len(blocks_of(self._hosts[code].records)))
-        blocks = blocks_of(self._hosts[holder].records)
+        holder = max(present, key=lambda code: len(list_block_records(self._hosts[code].records)))
+        blocks = list_block_records(self._hosts[holder].records)
         copies = {
             code: self._with_blocks(code, blocks) for code in present if self._can_read_schema(code, present[holder])
         }
@@ -200,7 +200,9 @@ class Refoundings:
         assert isinstance(submission, SubmissionRecord), submission
         host = self._hosts[act.at_office]
         batch = Batch(act.at_office, now, (submission.entry,))
-        (block,) = blocks_of(_list_persisted(without_consensus(host.config, blocks, [(batch, None)]).start(now)))
+        (block,) = list_block_records(
+            _list_persisted(build_office_without_consensus(host.config, blocks, [(batch, None)]).start(now))
+        )
         name, head, *_ = block.header.hex_digests
         began = Refounded(
             act.at_office,
@@ -224,7 +226,7 @@ class Refoundings:
 
     def _with_blocks(self, code: OfficeId, blocks: Sequence[BlockRecord]) -> Office:
         host = self._hosts[code]
-        return without_consensus(host.config, (*_list_own_entries(host), *blocks))
+        return build_office_without_consensus(host.config, (*_list_own_entries(host), *blocks))
 
     # ---- moving to the new ledger ----------------------------------------------------------------
 
@@ -241,12 +243,12 @@ class Refoundings:
 
     def _move(self, now: Micros, offices: Sequence[OfficeId], ledger: str) -> None:
         began, blocks = self._ledgers[ledger]
-        make_core = core_maker(after_refounding(self._world.scenario, began.by, began.members))
+        make_core = build_core_factory(apply_refounding(self._world.scenario, began.by, began.members))
         moving = [self._hosts[code] for code in offices]
         for host in moving:
             host.crash(now)
         for host in moving:
-            code, old_blocks = host.office_id, blocks_of(host.records)
+            code, old_blocks = host.office_id, list_block_records(host.records)
             pairs = enumerate(zip(old_blocks, blocks, strict=False))
             shared = next((height for height, (old, new) in pairs if old.header != new.header), began.last_block)
             self.reported[code] = min(self.reported[code], shared)

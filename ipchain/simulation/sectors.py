@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import Final, Literal, assert_never
 
 from ipchain.random_streams import RandomStream
-from ipchain.recovery.record_chain import DIGEST_BYTES, Entry, RecordLink, SecondCopy, Written
+from ipchain.recovery.record_chain import DIGEST_BYTES, RecordLink, RecordRow, RowPair, SecondCopy
 
 SECTOR_BYTES: Final = 512
 
@@ -86,18 +86,18 @@ class Sectors:
         if sector < len(self._hashes):
             self._hashes[sector] = self._hashes[sector][: row * _HASHES_BYTES].ljust(SECTOR_BYTES, b"\0")
 
-    def entries(self) -> Iterator[Entry]:
+    def entries(self) -> Iterator[RowPair]:
         """The raw contents at each position, unverified."""
         for place, sectors in enumerate(self._records, 1):
             raw = b"".join(sectors)
             before, digest = raw[:DIGEST_BYTES], raw[DIGEST_BYTES : 2 * DIGEST_BYTES]
             kind = raw[2 * DIGEST_BYTES]
             length = int.from_bytes(raw[2 * DIGEST_BYTES + 1 : _HEAD_BYTES], "big")
-            written = Written(place, kind, raw[_HEAD_BYTES : _HEAD_BYTES + length], digest, before)
+            written = RecordRow(place, kind, raw[_HEAD_BYTES : _HEAD_BYTES + length], digest, before)
             sector, row = divmod(place - 1, _HASHES_PER_SECTOR)
             hashes = self._hashes[sector][row * _HASHES_BYTES : (row + 1) * _HASHES_BYTES]
             second_copy = SecondCopy(place, hashes[0], hashes[1 : 1 + DIGEST_BYTES], hashes[1 + DIGEST_BYTES :])
-            yield Entry(place, written, second_copy)
+            yield RowPair(place, written, second_copy)
 
     def _write_hashes(self, index: int, hashes: bytes) -> None:
         sector, row = divmod(index, _HASHES_PER_SECTOR)

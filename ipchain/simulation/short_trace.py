@@ -15,7 +15,7 @@ from msgspec import Struct
 from ipchain.names import Height, OfficeId
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.rights.actions import Extend
-from ipchain.rights.entry_reader import read
+from ipchain.rights.entry_reader import parse_entry
 from ipchain.scenario.model import Scenario
 from ipchain.trace import EntriesRepeated, EntryExecuted, Event, Trace
 from ipchain.trace.copies import FirstReports
@@ -79,7 +79,7 @@ class ShortTrace:
         for report in first_reports:
             if report.verb not in _LOAD_VERBS or report.right.partition("/")[0] in self._named_rights:
                 reported.for_all.append(report.index)
-            action = read(block.entries[report.index]).action if report.verb == "extend" else None
+            action = parse_entry(block.entries[report.index]).action if report.verb == "extend" else None
             for office in (report.signer, *(action.to if type(action) is Extend else ())):
                 reported.for_one[office].append(report.index)
         return reported

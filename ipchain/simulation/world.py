@@ -19,19 +19,19 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.link import Link
-from ipchain.interop.record_shapes import Shape, shapes
+from ipchain.interop.record_shapes import Shape, count_record_shapes
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
-from ipchain.office.confidential_request import ConfidentialRequest, sealed
+from ipchain.office.confidential_request import ConfidentialRequest, seal_confidential_request
 from ipchain.office.config import SharedExecution
 from ipchain.office.footprint import RecordSizes
-from ipchain.office.history import blocks_of
+from ipchain.office.history import list_block_records
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.new_day import NewDay
 from ipchain.office.office import Office
 from ipchain.office.queries import ProofQuery, Question, answer
 from ipchain.office.state import Request
-from ipchain.scenario.completing.guarantees import has_short_trace, refounds
+from ipchain.scenario.completing.guarantees import has_refounding, has_short_trace
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
@@ -41,13 +41,13 @@ from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import (
     Signatures,
-    ideal_ciphers,
-    office_configs,
-    signers_and_verifier,
+    build_ideal_ciphers,
+    build_office_configs,
+    build_signers_and_verifier,
 )
 from ipchain.scenario_driver.progress import ReportProgress, watch_progress
 from ipchain.scenario_driver.run_calendar import RunCalendar
-from ipchain.scenario_driver.topology import topology_of
+from ipchain.scenario_driver.topology import build_topology
 from ipchain.simulation import recovery, service_queue
 from ipchain.simulation.crash_point import Effects
 from ipchain.simulation.fault_injector import SimulatedFaultInjector
@@ -75,7 +75,7 @@ Noise = Callable[[Micros, OfficeId, OfficeId, Message], str]
 """Garbles a message and returns why the receiver refuses it. Takes the time, the sender and the receiver."""
 
 
-def scheduler_for(scenario: Scenario) -> Scheduler:
+def choose_scheduler(scenario: Scenario) -> Scheduler:
     """The clock that suits the number of offices. Only a heap can skip time."""
     return HeapScheduler() if scenario.skip_quiet or len(scenario.offices) <= _FEW_OFFICES else Scheduler()
 
@@ -107,9 +107,9 @@ class SimulatedWorld:
         texts: IdealTexts | None = None,
     ) -> None:
         self.scenario = scenario
-        self.scheduler = scheduler or scheduler_for(scenario)
-        topology = topology_of(scenario)
-        signers, self.verifier = keys or signers_and_verifier(scenario, signatures)
+        self.scheduler = scheduler or choose_scheduler(scenario)
+        topology = build_topology(scenario)
+        signers, self.verifier = keys or build_signers_and_verifier(scenario, signatures)
         self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(
             watchers(self.verifier) if callable(watchers) else watchers,
@@ -117,8 +117,8 @@ class SimulatedWorld:
             keep_messages=keep_messages,
         )
         self.network = topology.make_network(scenario.seed)
-        self.ciphers = ideal_ciphers(scenario, texts)
-        configs = office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
+        self.ciphers = build_ideal_ciphers(scenario, texts)
+        configs = build_office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
         short = ShortTrace(scenario, self.trace) if has_short_trace(scenario) else None
         garbles = None if noise is None else partial(self._garbles, noise)
         sizes = RecordSizes()
@@ -155,7 +155,7 @@ class SimulatedWorld:
         if recovery.is_needed(scenario):
             self.recovery = Recovery(scenario, self.hosts, self.scheduler, self.network, self.trace, self.restart)
         self._refoundings: Refoundings | None = None
-        if refounds(scenario):
+        if has_refounding(scenario):
             self._refoundings = Refoundings(
                 self, self.driver, self.hosts, queues or self.hosts, self.scheduler, self.trace, self.recovery
             )
@@ -215,7 +215,7 @@ class SimulatedWorld:
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """The blocks on each office's disk, with their proofs."""
-        return {office: blocks_of(host.records) for office, host in self.hosts.items()}
+        return {office: list_block_records(host.records) for office, host in self.hosts.items()}
 
     def copies(self) -> Mapping[OfficeId, Office]:
         """Return the offices that are running."""
@@ -226,7 +226,7 @@ class SimulatedWorld:
         most_advanced = max(self.copies().values(), key=lambda office: office.height, default=None)
         if most_advanced is None or most_advanced.height < max(map(len, self.ledgers().values())):
             return None
-        return shapes(
+        return count_record_shapes(
             most_advanced.registers, tuple(self.hosts), self.driver.calendar.legal_date(self.trace.compact[-1][0])
         )
 
@@ -274,7 +274,7 @@ class SimulatedWorld:
 
     def _note_loss(self, sender: OfficeId, receiver: OfficeId, message: Message) -> None:
         if (recording := self.hosts[receiver].recording) is not None:
-            recording.loses(sender, receiver, message)
+            recording.record_loss(sender, receiver, message)
 
     # ---- DriverHost ------------------------------------------------------------------------------
 
@@ -331,7 +331,7 @@ class SimulatedWorld:
             assert host.office is not None
             is_new = not host.office.knows(reference)
             filed = (
-                sealed(request, reference, cipher, is_new=is_new)
+                seal_confidential_request(request, reference, cipher, is_new=is_new)
                 if isinstance(request, ConfidentialRequest)
                 else request
             )

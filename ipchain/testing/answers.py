@@ -19,15 +19,15 @@ _COUNTED_AS: Final = {state: f"with a {state} register" for state in ("split", "
 _MAX_ANSWERS_PER_FILE: Final = 3
 
 
-def properties(answer: "Answer | None") -> list[tuple[str, object]]:
+def build_answer_properties(answer: "Answer | None") -> list[tuple[str, object]]:
     """The properties of a test that carry this answer."""
-    from ipchain.report.markdown import first_lines  # noqa: PLC0415 - see above
+    from ipchain.report.markdown import list_opening_lines  # noqa: PLC0415 - see above
     from ipchain.sentences.visible_text import escape_controls  # noqa: PLC0415 - see above
 
     if answer is None:
         return []
     texts = {"answer": answer.text(), "law": answer.law.en, "expected": answer.expected.en}
-    lines = "\n".join(escape_controls(line) for _, line in first_lines(answer))
+    lines = "\n".join(escape_controls(line) for _, line in list_opening_lines(answer))
     escaped = [(name, escape_controls(text)) for name, text in texts.items()]
     return [*escaped, ("first_lines", lines), ("register", answer.register)]
 
@@ -100,7 +100,7 @@ def _read_answers(report: pytest.TestReport) -> Iterator[_RunAnswer]:
 
 
 def _format_file_answers(file: str, answers: Sequence[_RunAnswer], limit: int | None) -> Iterator[str]:
-    from ipchain.report.markdown import failures_among  # noqa: PLC0415 - see above
+    from ipchain.report.markdown import describe_failure_counts  # noqa: PLC0415 - see above
 
     runs = sorted((answer for answer in answers if answer.law), key=lambda answer: not answer.has_failed)
     for previous, run in zip((None, *runs), runs[:limit], strict=False):
@@ -117,5 +117,5 @@ def _format_file_answers(file: str, answers: Sequence[_RunAnswer], limit: int | 
         yield f"{file}: {len(runs) - limit} more; -v shows them"
     failures = Counter(run.register for run in runs if run.has_failed)
     if len(runs) > 1 and failures:
-        yield f"{file}: {failures_among(failures, len(runs))}"
+        yield f"{file}: {describe_failure_counts(failures, len(runs))}"
     yield from (f"{answer.report.nodeid}: {answer.answer}" for answer in answers if not answer.law)

@@ -18,38 +18,38 @@ import pytest
 from ipchain.errors import IpchainError, NothingToRun
 from ipchain.experiment import runner
 from ipchain.experiment.comparisons import comparison
-from ipchain.experiment.comparisons.tally import Check, worst
+from ipchain.experiment.comparisons.tally import Check, find_worst_verdict
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.explanation import explanation
-from ipchain.experiment.plan import cells_where, is_stored_input, seeds_of
+from ipchain.experiment.explanation import explain_violation
+from ipchain.experiment.plan import is_stored_input, parse_seeds, select_cells
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.questions import short_reply
-from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
-from ipchain.report.provenance import reproduce_run
-from ipchain.report.summary import Judged, Summary, VerdictWord, made_from, summarise
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.questions import build_short_reply
+from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts
+from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.summary import Judged, Summary, VerdictWord, collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import SUFFIX, CodeAccess
-from ipchain.scenario.loader import cell_of, load, text_of
+from ipchain.scenario.loader import load, load_cell, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.testing.answers import properties
-from ipchain.testing.lock import difference
+from ipchain.testing.answers import build_answer_properties
+from ipchain.testing.lock import describe_difference
 from ipchain.testing.unmet import Unmet, WishUnmet
 from ipchain.version import VERSION
 
 REGRESSIONS: Final = "regressions"
 """Scenarios in a folder of this name run first."""
 
-MOST_LINES: Final = 25
+MAX_FAILURE_LINES: Final = 25
 _MAX_CHECKS: Final = 4
 """Each check takes up to five lines, and five more surround them."""
 _MAX_COMPARISON_CHECKS: Final = 20
 
 
-def failure(
+def describe_failure(
     summary: Summary, verdict: VerdictWord, path: str, lines: Sequence[str], command: str, shrunk_case: str = ""
 ) -> str:
     """Explain why a run failed. `lines` are those of the scenario file, and `command` reproduces the run.
@@ -59,7 +59,7 @@ def failure(
     return "\n".join(_write_failure_lines(summary, verdict, path, lines, command, shrunk_case))
 
 
-def smallest_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
+def find_shrunk_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
     """Return the file that `ipchain shrink` made of this scenario for one of these checks; empty if there is none."""
     for check in checks:
         for path in sorted(folder.glob(f"{check}-*{SUFFIX}")):
@@ -68,7 +68,7 @@ def smallest_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
     return ""
 
 
-def failure_together(name: str, verdict: VerdictWord, unmet: Sequence[Check], command: str) -> str:
+def describe_comparison_failure(name: str, verdict: VerdictWord, unmet: Sequence[Check], command: str) -> str:
     """Why a comparison failed as a whole: in how many runs each of these checks held."""
     lines = [escape_controls(f"{name}, all runs together: {_VERDICT_LABELS[verdict]}")]
     for check in unmet[:_MAX_COMPARISON_CHECKS]:
@@ -83,14 +83,14 @@ def failure_together(name: str, verdict: VerdictWord, unmet: Sequence[Check], co
     return "\n".join([*lines, escape_controls(f"Reproduce: {command}")])
 
 
-def wishes(summary: Summary) -> Iterator[str]:
+def describe_unmet_wishes(summary: Summary) -> Iterator[str]:
     """A sentence for everything that should hold and does not, or was not tested."""
     for check in summary.checks:
         if check.severity == "should" and check.needs_attention:
             yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.id}: {check.observed}")
 
 
-_VERDICT_LABELS: Final = {verdict: label.lower() for verdict, label in VERDICTS.items()}
+_VERDICT_LABELS: Final = {verdict: label.lower() for verdict, label in VERDICT_LABELS.items()}
 
 
 def _write_failure_lines(
@@ -101,15 +101,16 @@ def _write_failure_lines(
     if summary.answer is not None:
         # pytest's short summary shows only this line.
         yield escape_controls(summary.answer.text())
-    ended = f". {ENDED[summary.ended]}" if summary.ended in ENDED else ""
+    ended = f". {EARLY_END_MESSAGES[summary.ended]}" if summary.ended in EARLY_END_MESSAGES else ""
     yield escape_controls(
-        f"{origin.scenario}{cell}, seed {origin.seed}: {_VERDICT_LABELS[verdict]}, {how_many_hold(summary)}{ended}"
+        f"{origin.scenario}{cell}, seed {origin.seed}: "
+        f"{_VERDICT_LABELS[verdict]}, {describe_check_counts(summary)}{ended}"
     )
     unmet = [check for check in summary.checks if check.needs_attention]
     # Failed `must` checks come first, `should` checks last.
     unmet.sort(key=lambda check: (check.severity == "should", check.verdict != "does-not-hold"))
     for check in unmet[:_MAX_CHECKS]:
-        yield from _check(check, path, lines)
+        yield from _write_check_lines(check, path, lines)
     if len(unmet) > _MAX_CHECKS:
         yield f"  ... and {len(unmet) - _MAX_CHECKS} more"
     shrunk_note = f"; smallest case: {shrunk_case}" if shrunk_case else ""
@@ -117,7 +118,7 @@ def _write_failure_lines(
     yield escape_controls(f"Reproduce: {command}")
 
 
-def _check(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
+def _write_check_lines(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
     wish = " (should)" if check.severity == "should" else ""
     yield escape_controls(f"  {_VERDICT_LABELS[check.verdict]}{wish}  {check.id}")
     yield escape_controls(f"    required: {check.required}")
@@ -154,16 +155,16 @@ class ScenarioFile(pytest.File):
     def _items(self, scenario: Scenario) -> Iterator[pytest.Item]:
         where: list[str] = self.config.getoption("ipchain_where")
         seeds_option: str = self.config.getoption("ipchain_seeds")
-        seeds = seeds_of(seeds_option) if seeds_option else ()
+        seeds = parse_seeds(seeds_option) if seeds_option else ()
         comparing = scenario.compare
         if comparing is None:
             # It has no cells, so `--ipchain-where` excludes it.
             for seed in () if where else seeds or (scenario.seed,):
                 yield RunItem.of(self, f"{scenario.name}[seed={seed}]", scenario=scenario, seed=seed)
             return
-        cells = cells_where(comparing, where)
-        text = text_of(scenario)
-        scenarios = {cell: cell_of(text, cell.choice) for cell in cells}
+        cells = select_cells(comparing, where)
+        text = to_scenario_text(scenario)
+        scenarios = {cell: load_cell(text, cell.choice) for cell in cells}
         seeds = seeds or comparing.seeds
         for cell, value in scenarios.items():
             for seed in seeds:
@@ -223,7 +224,7 @@ class RunItem(_ScenarioItem):
         result = runner.run(self.scenario, seed=self.seed, strict=self.config.getoption("ipchain_strict"))
         if result.interrupted:
             raise KeyboardInterrupt
-        summary = summarise(result, made_from(result, dump_resolved_yaml(result.scenario).encode()), None)
+        summary = summarise(result, collect_run_inputs(result, dump_resolved_yaml(result.scenario).encode()), None)
         # An incomplete run does not pass.
         verdict = "not-tested" if summary.verdict == "holds" and not result.complete else summary.verdict
         self.user_properties += [
@@ -232,20 +233,20 @@ class RunItem(_ScenarioItem):
             ("verdict", verdict),
             ("trace_sha256", summary.trace_sha256),
             *(("alert", alert.message) for alert in find_run_alerts(summary, "--ipchain-strict") if not alert.is_error),
-            *properties(summary.answer),
+            *build_answer_properties(summary.answer),
         ]
         lines = result.scenario.source.decode(errors="replace").splitlines()
-        command = reproduce_run(summary, self.scenario.path)
+        command = format_command_for_summary(summary, self.scenario.path)
         if verdict != "holds":
             broken = [check.id for check in summary.checks if check.verdict == "does-not-hold"]
-            smallest = smallest_case(self.config.rootpath / REGRESSIONS, self.scenario.name, broken)
-            if diagram := explanation(result):
+            smallest = find_shrunk_case(self.config.rootpath / REGRESSIONS, self.scenario.name, broken)
+            if diagram := explain_violation(result):
                 self.add_report_section("call", "messages", diagram.text())
-            self.fail(verdict, failure(summary, verdict, self.scenario.path, lines, command, smallest))
+            self.fail(verdict, describe_failure(summary, verdict, self.scenario.path, lines, command, smallest))
         locked = self.config.getoption("ipchain_lock")
-        if locked and (mismatch := difference(self.config.rootpath, self.nodeid, summary.trace_sha256)):
+        if locked and (mismatch := describe_difference(self.config.rootpath, self.nodeid, summary.trace_sha256)):
             raise Unmet(f"{mismatch}\nReproduce: {command}")
-        for wish in wishes(summary):
+        for wish in describe_unmet_wishes(summary):
             self.warn(WishUnmet(f"{wish}\nReproduce: {command}"))
 
 
@@ -266,20 +267,22 @@ class TogetherItem(_ScenarioItem):
             seeds=self.seeds,
             where=WorkerPool(1, None),
             strict=self.config.getoption("ipchain_strict"),
-            reader=short_reply,
+            reader=build_short_reply,
         )
         if result.ended == "interrupted":
             raise KeyboardInterrupt
-        if (answer := comparison_summary(result, figures=()).answer) is not None:
+        if (answer := summarize_comparison(result, figures=()).answer) is not None:
             self.user_properties += [("answer", escape_controls(answer.text())), ("register", answer.register)]
         partial_checks = [check for check in result.checks if not check.runs.is_all]
         unmet = [check for check in partial_checks if check.needed and check.word != "holds"]
         if unmet:
-            word = worst(check.word for check in unmet)
-            self.fail(word, failure_together(self.scenario.name, word, unmet, self._again()))
+            word = find_worst_verdict(check.word for check in unmet)
+            self.fail(word, describe_comparison_failure(self.scenario.name, word, unmet, self._again()))
         for check in partial_checks:
             if check.word != "holds":
-                self.warn(WishUnmet(failure_together(self.scenario.name, check.word, [check], self._again())))
+                self.warn(
+                    WishUnmet(describe_comparison_failure(self.scenario.name, check.word, [check], self._again()))
+                )
 
     def _again(self) -> str:
         where = [part for text in self.config.getoption("ipchain_where") for part in ("--where", text)]
@@ -298,6 +301,6 @@ def _format_relative_path(path: Path) -> str:
 
 def _truncate_message(text: str) -> str:
     lines = text.splitlines()
-    if len(lines) <= MOST_LINES:
+    if len(lines) <= MAX_FAILURE_LINES:
         return text
-    return "\n".join([*lines[: MOST_LINES - 1], "... and more: see 'ipchain check'"])
+    return "\n".join([*lines[: MAX_FAILURE_LINES - 1], "... and more: see 'ipchain check'"])

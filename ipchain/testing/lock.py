@@ -11,21 +11,21 @@ from typing import Final, NamedTuple
 import pytest
 
 from ipchain.errors import ComputerError
-from ipchain.report.folder import writable
+from ipchain.report.folder import check_writable as writable
 from ipchain.version import VERSION
 
 NAME: Final = "ipchain.lock"
 _HEAD: Final = re.compile(r"# Traces of ipchain (\S+)\. ")
 
 
-class Locked(NamedTuple):
+class LockedHash(NamedTuple):
     """The trace hash of a test, and the version that produced it (empty if the file does not say)."""
 
     digest: str
     version: str
 
 
-def read(root: Path) -> dict[str, Locked]:
+def read(root: Path) -> dict[str, LockedHash]:
     """The hashes by test id; empty without a file. Lines without a hash are comments.
 
     Raises pytest.UsageError for an invalid file.
@@ -43,7 +43,7 @@ def read(root: Path) -> dict[str, Locked]:
             version = head[1]
         elif not line.startswith("#") and "  " in line:
             digest, test = line.split("  ", 1)
-            hashes[test] = Locked(digest, version)
+            hashes[test] = LockedHash(digest, version)
     return hashes
 
 
@@ -56,7 +56,7 @@ def check_writable(root: Path) -> None:
         raise pytest.UsageError(str(error)) from None
 
 
-def difference(root: Path, test: str, digest: str) -> str:
+def describe_difference(root: Path, test: str, digest: str) -> str:
     """A message if this run differs from the lock file, else an empty string."""
     known = read(root).get(test)
     if known is None:
@@ -78,13 +78,13 @@ class Writer:
 
     def __init__(self, root: Path) -> None:
         self._root = root
-        self._played: dict[str, Locked] = {}
+        self._played: dict[str, LockedHash] = {}
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         """Record the trace hash of a finished run."""
         properties = dict(report.user_properties)
         if report.when == "call" and "trace_sha256" in properties and "scenario" not in properties:
-            self._played[report.nodeid] = Locked(str(properties["trace_sha256"]), VERSION)
+            self._played[report.nodeid] = LockedHash(str(properties["trace_sha256"]), VERSION)
 
     def pytest_sessionfinish(self) -> None:
         """Write the file, in the order of versions and tests."""

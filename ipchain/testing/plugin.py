@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from ipchain.testing.answers import Answers, properties
+from ipchain.testing.answers import Answers, build_answer_properties
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
 
 if TYPE_CHECKING:
-    from ipchain.api.play import Playable
+    from ipchain.api.play import ScenarioInput
     from ipchain.api.result import Result
     from ipchain.node.broker.server import RunningBroker
 
@@ -63,10 +63,10 @@ def pytest_configure(config: pytest.Config) -> None:
     if not config.getoption("ipchain_seeds"):
         return
     from ipchain.errors import UsageError  # noqa: PLC0415 - see above
-    from ipchain.experiment.plan import seeds_of  # noqa: PLC0415 - see above
+    from ipchain.experiment.plan import parse_seeds  # noqa: PLC0415 - see above
 
     try:
-        seeds_of(config.getoption("ipchain_seeds"))
+        parse_seeds(config.getoption("ipchain_seeds"))
     except UsageError as error:
         raise pytest.UsageError(str(error).replace("--seeds", "--ipchain-seeds")) from None
 
@@ -97,7 +97,7 @@ def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
     """`ipchain.run`, which also notes answer, seed, verdict and trace hash in the JUnit file."""
     from ipchain.api import play  # noqa: PLC0415 - see above
 
-    def run(scenario: "Playable", **options: Any) -> "Result":
+    def run(scenario: "ScenarioInput", **options: Any) -> "Result":
         options.setdefault("strict", request.config.getoption("ipchain_strict"))
         result = play.run(scenario, **options)
         request.node.user_properties += [
@@ -105,7 +105,7 @@ def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
             ("seed", str(result.seed)),
             ("verdict", result.verdict),
             ("trace_sha256", result.trace_hash),
-            *properties(result.answer),
+            *build_answer_properties(result.answer),
         ]
         return result
 

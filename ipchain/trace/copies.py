@@ -1,7 +1,7 @@
 """Reads a short trace, in which one `EntriesRepeated` stands for an office's copies of several `EntryExecuted`.
 
 In its digest and journal, only the first `BlockCommitted` of a block lists the entries.
-Nothing is lost: `in_full` and `with_entries` give the records of the full trace.
+Nothing is lost: `expand_copies` and `restore_entries` give the records of the full trace.
 
 Not here: which reports are left out (`ipchain.simulation.short_trace`).
 """
@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace.events import BlockCommitted, EntriesRepeated, EntryExecuted, Event
 
-Listed = dict[str, tuple[str, ...]]
+EntriesByBlock = dict[str, tuple[str, ...]]
 """The entries of blocks, by the hash of the block."""
 
 
@@ -57,7 +57,7 @@ def with_originals(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Mi
         yield record
 
 
-def in_full(
+def expand_copies(
     records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId] | None = None
 ) -> Iterator[tuple[Micros, Event]]:
     """The records with each report of these offices, or of all, written out."""
@@ -68,7 +68,9 @@ def in_full(
             yield from event.one_by_one(now)
 
 
-def entries_once(records: Iterable[tuple[Micros, Event]], listed: Listed) -> list[tuple[Micros, Event]]:
+def omit_repeated_entries(
+    records: Iterable[tuple[Micros, Event]], listed: EntriesByBlock
+) -> list[tuple[Micros, Event]]:
     """The records without the entries of blocks that are `listed` already. It adds the others."""
     written = []
     for now, event in records:
@@ -79,9 +81,9 @@ def entries_once(records: Iterable[tuple[Micros, Event]], listed: Listed) -> lis
     return written
 
 
-def with_entries(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Micros, Event]]:
-    """The inverse of `entries_once`."""
-    listed: Listed = {}
+def restore_entries(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Micros, Event]]:
+    """The inverse of `omit_repeated_entries`."""
+    listed: EntriesByBlock = {}
     for now, event in records:
         if type(event) is BlockCommitted and (entries := listed.setdefault(event.block, event.entries)):
             yield now, replace(event, entries=event.entries or entries)

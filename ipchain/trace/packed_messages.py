@@ -56,16 +56,16 @@ class PackedMessages(Event, frozen=True):
         return [*merged, *remaining]
 
     def lines(self) -> bytes:
-        """The messages as `json_lines`, from which the journal is written without decoding them."""
+        """The messages as `encode_json_lines`, from which the journal is written without decoding them."""
         return zlib.decompress(self.read())
 
 
-def json_lines(records: Sequence[tuple[Micros, Event]]) -> bytes:
+def encode_json_lines(records: Sequence[tuple[Micros, Event]]) -> bytes:
     """One line `[moment,{"event":...}]` per record."""
     return json.Encoder().encode_lines(records)
 
 
-def in_memory(data: bytes) -> Callable[[], bytes]:
+def store_in_memory(data: bytes) -> Callable[[], bytes]:
     """The default `Store`."""
     return lambda: data
 
@@ -114,7 +114,7 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
         size_bytes=sizes.total(),
         lost=lost + arrivals.count(NEVER),
         positions=positions,
-        read=store(zlib.compress(json_lines(messages), 1)),
+        read=store(zlib.compress(encode_json_lines(messages), 1)),
         by_kind=tuple((kind, count, sizes[kind]) for kind, count in copies.items()),
         by_office=by_office(messages),
     )

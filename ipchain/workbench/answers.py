@@ -6,20 +6,20 @@ from typing import Final
 
 from msgspec import Struct, structs
 
-from ipchain.answers.layout import Explained, Texts, layout_of
+from ipchain.answers.layout import QuestionLayout, Texts, lay_out_answer
 from ipchain.answers.model import Asked, RegisterState, StepLine
 from ipchain.answers.replies import reply_to
-from ipchain.answers.rows import Row, rows_of, with_reasons, written_rows
-from ipchain.answers.short import heading, short_of
+from ipchain.answers.rows import Row, expand_reason_codes, list_rows_of_run, list_rows_without_run
+from ipchain.answers.short import format_heading, shorten_answer
 from ipchain.api.result import Result, reading_of
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.problems import MOST_PROBLEMS
-from ipchain.report.advice.wording import facts, headline, runs_made
-from ipchain.report.comparison.answer import answer_of
+from ipchain.problems import MAX_PROBLEMS_SHOWN
+from ipchain.report.advice.wording import describe_recommendation, describe_run_count, list_key_facts
+from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.page.alone import picture_alone
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.report.page.alone import render_standalone_picture
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.sections.holdings import Holdings
@@ -31,9 +31,9 @@ from ipchain.sentences.sentence import Section, Sentence
 from ipchain.trace.events import RegisterShown
 from ipchain.workbench import expectations
 from ipchain.workbench.expectations import Expectations
-from ipchain.workbench.hints import compared_value, in_order, value_text
+from ipchain.workbench.hints import list_cell_values, order_switches, serialise_value
 from ipchain.workbench.loading import Loaded
-from ipchain.workbench.slot_errors import with_original
+from ipchain.workbench.slot_errors import translate_or_keep_english
 
 _MAX_RIGHTS: Final = 200
 """How many rights of each register file a drop-down offers."""
@@ -41,7 +41,7 @@ _MAX_RIGHTS: Final = 200
 say: Final = Section("workbench")
 
 
-class RightShown(Struct, frozen=True):
+class RightOption(Struct, frozen=True):
     """A right for the drop-downs. A new dealing starts from its `owner`, at its `office`; both may be empty."""
 
     id: str
@@ -50,7 +50,7 @@ class RightShown(Struct, frozen=True):
     office: str
 
 
-class RegisterRead(Struct, frozen=True):
+class ImportSummary(Struct, frozen=True):
     """The import of one office's register files: how many records were taken and how many refused.
 
     `remarks` describe the first refused records, and the assumptions that were made.
@@ -62,7 +62,7 @@ class RegisterRead(Struct, frozen=True):
     remarks: tuple[LocalizedText, ...]
 
 
-class StepNamed(Struct, frozen=True):
+class StepReference(Struct, frozen=True):
     """A step on which an answer rests: the id of its switch on the page, its number, and its name (`said`)."""
 
     switch: str
@@ -70,7 +70,7 @@ class StepNamed(Struct, frozen=True):
     said: LocalizedText
 
 
-class QuestionShown(Struct, frozen=True, kw_only=True, rename="camel"):
+class QuestionView(Struct, frozen=True, kw_only=True, rename="camel"):
     """A question with its full `answer`, and with the same answer split into a `short` form and its `reason`."""
 
     question: LocalizedText
@@ -84,12 +84,12 @@ class QuestionShown(Struct, frozen=True, kw_only=True, rename="camel"):
     grounds: Texts = ()
     ground_rows: tuple[tuple[str, ...], ...] = ()
     """For each ground, the steps that it names."""
-    rests_on: tuple[StepNamed, ...] = ()
+    rests_on: tuple[StepReference, ...] = ()
     unknown: Texts = ()
     """What the run leaves open, and what the model lacks."""
 
 
-class Answered(Struct, frozen=True, kw_only=True, rename="camel"):
+class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     """The answer of a run, a comparison or advice."""
 
     title: LocalizedText
@@ -97,7 +97,7 @@ class Answered(Struct, frozen=True, kw_only=True, rename="camel"):
     sentences: tuple[LocalizedText, ...]
     """The sentences before the `questions`, such as a failure of the register."""
     register: RegisterState
-    questions: tuple[QuestionShown, ...] = ()
+    questions: tuple[QuestionView, ...] = ()
     facts: tuple[tuple[LocalizedText, LocalizedText], ...] = ()
     """Pairs of a label and a text, such as what the law makes of the run."""
     basis: LocalizedText | None = None
@@ -109,36 +109,36 @@ class Answered(Struct, frozen=True, kw_only=True, rename="camel"):
     """The switches of the rows, in the order in which they are tried as causes of the answer."""
     expectations: Expectations = Expectations()
     picture: Mapping[Language, str] | None = None
-    rights: tuple[RightShown, ...] = ()
-    registers: tuple[RegisterRead, ...] = ()
+    rights: tuple[RightOption, ...] = ()
+    registers: tuple[ImportSummary, ...] = ()
     duration_s: int = 0
     trace_hash: str = ""
     replays: Mapping[str, str] = {}
     """The text of each scenario that the page links to, by its path."""
 
 
-def of_run(result: Result, story: Scenario, loaded: Loaded) -> Answered:
+def build_run_view(result: Result, story: Scenario, loaded: Loaded) -> AnswerView:
     """Build the view of a finished run. `story` is the scenario as it was loaded, before the run changed anything."""
     answer = result.answer
     summary, run = reading_of(result)
-    layout = layout_of(answer)
-    rows = rows_of(run, story)
+    layout = lay_out_answer(answer)
+    rows = list_rows_of_run(run, story)
 
-    questions = zip(questions_of(run.scenario), answer.questions, layout.questions, strict=True)
+    questions = zip(list_questions(run.scenario), answer.questions, layout.questions, strict=True)
     first, *others = (_build_question_view(run, rows, *forms) for forms in questions)
     unknown = (*layout.questions[-1].answer[1:], *answer.left_out)
-    return Answered(
-        title=_title(story),
+    return AnswerView(
+        title=_get_title(story),
         description=with_translations(story.description),
         sentences=layout.opening,
         register=answer.register,
         questions=(structs.replace(first, unknown=unknown), *others),
         remarks=(*loaded.remarks, *layout.remarks),
-        steps=tuple(structs.replace(line, became=with_reasons(line.became)) for line in answer.steps),
+        steps=tuple(structs.replace(line, became=expand_reason_codes(line.became)) for line in answer.steps),
         rows=rows,
-        switches=in_order(rows),
-        expectations=expectations.of_run(run, loaded.set_aside),
-        picture=picture_alone(summary, run),
+        switches=order_switches(rows),
+        expectations=expectations.summarise_run(run, loaded.set_aside),
+        picture=render_standalone_picture(summary, run),
         rights=_list_right_options(run),
         registers=tuple(map(_summarise_import, story.holdings)),
         duration_s=story.duration_us // 1_000_000,
@@ -147,10 +147,10 @@ def of_run(result: Result, story: Scenario, loaded: Loaded) -> Answered:
 
 
 def _build_question_view(
-    run: RunFacts, rows: Sequence[Row], question: Question, answered: Asked, explained: Explained
-) -> QuestionShown:
+    run: RunFacts, rows: Sequence[Row], question: Question, answered: Asked, explained: QuestionLayout
+) -> QuestionView:
     reply = reply_to(run, question)
-    short = short_of(reply.answer)
+    short = shorten_answer(reply.answer)
     step_rows = {row.switch: row for row in rows if row.kind == "step"}
 
     steps_by_ground = {}
@@ -158,17 +158,17 @@ def _build_question_view(
         steps_by_ground[as_sentence(ground)] = [step for step in _list_named_steps(ground) if step in step_rows]
     deciding_rows = [step_rows[step] for step in answered.steps if step in step_rows]
 
-    return QuestionShown(
+    return QuestionView(
         question=explained.question,
         answer=explained.answer,
         kind=answered.kind,
         slots=answered.slots,
         short=short.answer,
         reason=short.reason,
-        value=value_text(reply.value),
+        value=serialise_value(reply.value),
         grounds=answered.because,
         ground_rows=tuple(tuple(dict.fromkeys(steps_by_ground.get(ground, ()))) for ground in answered.because),
-        rests_on=tuple(StepNamed(row.switch, row.number, row.name) for row in deciding_rows),
+        rests_on=tuple(StepReference(row.switch, row.number, row.name) for row in deciding_rows),
     )
 
 
@@ -184,10 +184,12 @@ def _list_named_steps(fact: object) -> Iterator[str]:
             yield from _list_named_steps(part)
 
 
-def of_comparison(summary: ComparisonSummary, story: Scenario, loaded: Loaded, seeds: tuple[int, int]) -> Answered:
+def build_comparison_view(
+    summary: ComparisonSummary, story: Scenario, loaded: Loaded, seeds: tuple[int, int]
+) -> AnswerView:
     """Build the view of a comparison. `seeds` is the number of seeds that were run, and the number in the file."""
-    answer = answer_of(summary)
-    rows = written_rows(story)
+    answer = build_comparison_answer(summary)
+    rows = list_rows_without_run(story)
     sentences = answer.sentences
 
     # The answer is a flat list of sentences, in which each question is followed by the sentences that answer it.
@@ -195,21 +197,21 @@ def of_comparison(summary: ComparisonSummary, story: Scenario, loaded: Loaded, s
     starts = [index for index, sentence in enumerate(sentences) if sentence.en in questions_by_text]
     starts.append(len(sentences))
 
-    def build_question_view(question: LocalizedText, replies: Texts) -> QuestionShown:
+    def build_question_view(question: LocalizedText, replies: Texts) -> QuestionView:
         compared = questions_by_text[question.en]
-        return QuestionShown(
+        return QuestionView(
             question=question,
             answer=replies,
             kind=compared.kind,
             slots=compared.slots,
-            short=heading(as_clause(replies[0])),
-            value=value_text(compared_value(compared)),
+            short=format_heading(as_clause(replies[0])),
+            value=serialise_value(list_cell_values(compared)),
             grounds=replies[1:],
             ground_rows=((),) * len(replies[1:]),
         )
 
-    return Answered(
-        title=_title(story),
+    return AnswerView(
+        title=_get_title(story),
         description=with_translations(story.description),
         sentences=sentences[: starts[0]],
         register=answer.register,
@@ -219,44 +221,44 @@ def of_comparison(summary: ComparisonSummary, story: Scenario, loaded: Loaded, s
         basis=say("seeds-played", count=seeds[0], total=seeds[1]).stored(),
         remarks=(*loaded.remarks, *answer.differences, *answer.unknown),
         rows=rows,
-        switches=in_order(rows),
-        expectations=expectations.of_comparison(story, summary, loaded.set_aside),
+        switches=order_switches(rows),
+        expectations=expectations.summarise_comparison(story, summary, loaded.set_aside),
         duration_s=story.duration_us // 1_000_000,
     )
 
 
-def of_advice(needs: Needs, advice: Advice) -> Answered:
+def build_advice_view(needs: Needs, advice: Advice) -> AnswerView:
     """Build the view of advice. It has no rows: the page makes one for each need from the text of the file."""
-    return Answered(
-        title=_title(needs),
-        sentences=(headline(advice).stored(),),
+    return AnswerView(
+        title=_get_title(needs),
+        sentences=(describe_recommendation(advice).stored(),),
         register="whole",
-        facts=tuple((label.stored(), text.stored()) for label, text in facts(advice)),
-        basis=runs_made(advice).stored(),
+        facts=tuple((label.stored(), text.stored()) for label, text in list_key_facts(advice)),
+        basis=describe_run_count(advice).stored(),
         replays=advice.replays,
     )
 
 
-def _title(source: Scenario | Needs) -> LocalizedText:
+def _get_title(source: Scenario | Needs) -> LocalizedText:
     return with_translations(source.title or source.name)
 
 
-def _summarise_import(holdings: Holdings) -> RegisterRead:
+def _summarise_import(holdings: Holdings) -> ImportSummary:
     remarks = tuple(
-        with_original(say("file-remark"), str(remark))
-        for remark in (*holdings.refused[:MOST_PROBLEMS], *holdings.notes)
+        translate_or_keep_english(say("file-remark"), str(remark))
+        for remark in (*holdings.refused[:MAX_PROBLEMS_SHOWN], *holdings.notes)
     )
-    return RegisterRead(holdings.office, len(holdings.rights), len(holdings.refused), remarks)
+    return ImportSummary(holdings.office, len(holdings.rights), len(holdings.refused), remarks)
 
 
-def _list_right_options(run: RunFacts) -> tuple[RightShown, ...]:
+def _list_right_options(run: RunFacts) -> tuple[RightOption, ...]:
     scenario = run.scenario
     parties = {party.id for party in scenario.parties}
     final_owners = {event.right: event.owners[0][0] for _, event in run.events(RegisterShown) if event.owners}
 
-    def build_option(right: str, words: str, first_owner: str, office: str) -> RightShown:
+    def build_option(right: str, words: str, first_owner: str, office: str) -> RightOption:
         owner = final_owners.get(right, first_owner)
-        return RightShown(right, words, owner if owner in parties else "", office)
+        return RightOption(right, words, owner if owner in parties else "", office)
 
     options = [build_option(right, act.words, act.owner, act.at_office) for right, act in run.names.filings.items()]
     for holdings in scenario.holdings:

@@ -10,7 +10,7 @@ from ipchain.report.certificate_files import write_certificates
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
-from ipchain.workbench.slot_errors import with_original
+from ipchain.workbench.slot_errors import translate_or_keep_english
 
 
 class Certificates(Struct, frozen=True):
@@ -20,12 +20,12 @@ class Certificates(Struct, frozen=True):
     problem: LocalizedText | None = None
 
 
-def certificates(story: Scenario, right: str) -> Certificates:
+def issue_certificates(story: Scenario, right: str) -> Certificates:
     """Run the scenario, and return what its `certify` steps issue; with a `right`, a certificate on it at the end."""
     with TemporaryDirectory() as folder:
         try:
             written = write_certificates(story, Path(folder), right=right)
         except UsageError as error:
-            return Certificates({}, with_original(Section("workbench-story")("no-certificate"), str(error)))
+            return Certificates({}, translate_or_keep_english(Section("workbench-story")("no-certificate"), str(error)))
         paths = (path for certificate in written for path in (certificate.path, certificate.keys_path))
         return Certificates({path.name: path.read_text(encoding="utf-8") for path in paths})

@@ -9,7 +9,13 @@ from typing import Final, assert_never
 
 from ipchain.register_files.records import DATA_SUFFIXES
 from ipchain.scenario.checking.references import VERBS_OF_NAMED_STEP
-from ipchain.scenario.data.offices import INVENTED_CODES, known_codes, load_profile, names_of, real_codes
+from ipchain.scenario.data.offices import (
+    INVENTED_CODES,
+    index_office_names,
+    list_offices_with_file,
+    list_real_offices,
+    load_profile,
+)
 from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.binding import (
     ByForm,
@@ -26,8 +32,8 @@ from ipchain.scenario.reading.binding import (
 )
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.top_level import TOP
-from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, section
-from ipchain.sentences.translation import translations
+from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, load_section
+from ipchain.sentences.translation import load_translations
 
 Json = dict[str, object]
 
@@ -55,14 +61,14 @@ _SECTIONS: Final = {
 """The page's tables of words, and the sections that each is made of. A later section wins."""
 
 
-def describe() -> Json:
+def describe_format() -> Json:
     """Describe the format, the offices, and the words of every language."""
     scenario_keys = [key for key in TOP.fields if key.key in _KEYS_WITH_FIELDS]
     needs_keys = [key for key in NEEDS_FILE.fields if key.key not in {"ipchain", "language", "seed"}]
     return {
         "scenario": _describe_keys(scenario_keys),
         "needs": _describe_keys(needs_keys),
-        "offices": {code: _describe_office(code) for code in real_codes()},
+        "offices": {code: _describe_office(code) for code in list_real_offices()},
         "inventedCodes": INVENTED_CODES,
         "registerSuffixes": DATA_SUFFIXES,
         "words": {language: _collect_words(language) for language in LANGUAGES},
@@ -74,17 +80,17 @@ def _describe_office(code: str) -> Json:
     return {
         "name": {**profile.names, ENGLISH: profile.name},
         "fullName": dict(profile.names),
-        "knownAs": [name for name, named_code in names_of().items() if named_code == code],
-        "hasLaw": code in known_codes(),
+        "knownAs": [name for name, named_code in index_office_names().items() if named_code == code],
+        "hasLaw": code in list_offices_with_file(),
     }
 
 
 def _collect_words(language: Language) -> Json:
     tables = {
-        table: {key: text for name in names for key, text in section(language, name).items()}
+        table: {key: text for name in names for key, text in load_section(language, name).items()}
         for table, names in _SECTIONS.items()
     }
-    return {**tables, "language": dict(section(language, "language"))}
+    return {**tables, "language": dict(load_section(language, "language"))}
 
 
 def _describe_keys(keys: Iterable[Key]) -> list[Json]:
@@ -104,7 +110,9 @@ def _describe_keys(keys: Iterable[Key]) -> list[Json]:
 
 
 def _translate_meaning(key: Key) -> Json:
-    meanings = {language: translations(language).get(key.meaning) for language in LANGUAGES} | {ENGLISH: key.meaning}
+    meanings = {language: load_translations(language).get(key.meaning) for language in LANGUAGES} | {
+        ENGLISH: key.meaning
+    }
     return {language: text for language, text in meanings.items() if text is not None}
 
 

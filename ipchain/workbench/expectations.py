@@ -8,33 +8,33 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.answers.short import heading
+from ipchain.answers.short import format_heading
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.scenario.completing.requirements import requirement
+from ipchain.scenario.completing.requirements import describe_requirement
 from ipchain.scenario.completing.run_names import RunNames
-from ipchain.scenario.describing.writer import every_expectation
-from ipchain.scenario.loader import cells_of, written_tree
+from ipchain.scenario.describing.writer import list_distinct_expectations
+from ipchain.scenario.loader import load_all_cells, parse_written_tree
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation
-from ipchain.scenario.settings import data_of
+from ipchain.scenario.settings import strip_positions
 from ipchain.sentences.clauses import answer_clause, join_clauses, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
 from ipchain.sentences.sentence import Section, translate
 
-Word = Literal["holds", "fails", "open", "set-aside"]
+ExpectationVerdict = Literal["holds", "fails", "open", "set-aside"]
 
 _say: Final = Section("rows")
-_VERDICTS: Final[Mapping[str, Word]] = {"holds": "holds", "does-not-hold": "fails"}
+_VERDICTS: Final[Mapping[str, ExpectationVerdict]] = {"holds": "holds", "does-not-hold": "fails"}
 
 
-class Line(Struct, frozen=True):
+class ExpectationLine(Struct, frozen=True):
     """One expectation: its `index` under `expect`, and what it requires or why it is set aside (`said`)."""
 
     index: int
     said: LocalizedText
-    verdict: Word
+    verdict: ExpectationVerdict
     observed: LocalizedText | None = None
 
 
@@ -46,18 +46,18 @@ class Expectations(Struct, frozen=True):
 
     state: Literal["hold", "fail", "rest", "none"] = "none"
     said: LocalizedText = make_literal_clause("").stored()
-    lines: tuple[Line, ...] = ()
+    lines: tuple[ExpectationLine, ...] = ()
 
 
-_NO_EXPECTATIONS: Final = Expectations("none", heading(_say("no-expectation")))
+_NO_EXPECTATIONS: Final = Expectations("none", format_heading(_say("no-expectation")))
 
 
-def of_run(run: RunFacts, set_aside: Mapping[int, LocalizedText]) -> Expectations:
+def summarise_run(run: RunFacts, set_aside: Mapping[int, LocalizedText]) -> Expectations:
     """Sum up the expectations of a run, each with what the run observed.
 
     `set_aside` has the expectations that an edit made invalid, by position, with the reason.
     """
-    verdicts: dict[Finding, Word] = {Finding.HOLDS: "holds", Finding.DOES_NOT_HOLD: "fails"}
+    verdicts: dict[Finding, ExpectationVerdict] = {Finding.HOLDS: "holds", Finding.DOES_NOT_HOLD: "fails"}
     judged = (
         (expectation, verdicts.get(verdict.finding, "open"), in_every_language(partial(translate, verdict.observed)))
         for expectation, verdict in run.judged
@@ -65,10 +65,12 @@ def of_run(run: RunFacts, set_aside: Mapping[int, LocalizedText]) -> Expectation
     return _summarise(run.scenario, judged, set_aside)
 
 
-def of_comparison(story: Scenario, summary: ComparisonSummary, set_aside: Mapping[int, LocalizedText]) -> Expectations:
+def summarise_comparison(
+    story: Scenario, summary: ComparisonSummary, set_aside: Mapping[int, LocalizedText]
+) -> Expectations:
     """Sum up the expectations of a comparison, each with its verdict over all cells."""
     verdicts = {check.id: _VERDICTS.get(check.verdict, "open") for check in summary.checks if not check.built_in}
-    written = every_expectation(cells_of(story))
+    written = list_distinct_expectations(load_all_cells(story))
     return _summarise(
         story, ((expectation, verdicts.get(expectation.id, "open"), None) for expectation in written), set_aside
     )
@@ -76,18 +78,20 @@ def of_comparison(story: Scenario, summary: ComparisonSummary, set_aside: Mappin
 
 def _summarise(
     story: Scenario,
-    judged: Iterable[tuple[Expectation, Word, LocalizedText | None]],
+    judged: Iterable[tuple[Expectation, ExpectationVerdict, LocalizedText | None]],
     set_aside: Mapping[int, LocalizedText],
 ) -> Expectations:
     if story.switched_off:
         return (
-            Expectations("rest", heading(_say("rest"))) if set_aside or _has_expectations(story) else _NO_EXPECTATIONS
+            Expectations("rest", format_heading(_say("rest")))
+            if set_aside or _has_expectations(story)
+            else _NO_EXPECTATIONS
         )
 
     names = RunNames(story)
     positions = (index for index in count() if index not in set_aside)
     lines = [
-        Line(next(positions), _describe_requirement(expectation, names), verdict, observed)
+        ExpectationLine(next(positions), _describe_requirement(expectation, names), verdict, observed)
         for expectation, verdict, observed in judged
     ]
     if not lines and not set_aside:
@@ -100,16 +104,22 @@ def _summarise(
     if set_aside:
         counts.append(_say("set-aside", count=len(set_aside)))
 
-    set_aside_lines = [Line(index, reason, "set-aside") for index, reason in set_aside.items()]
+    set_aside_lines = [ExpectationLine(index, reason, "set-aside") for index, reason in set_aside.items()]
     all_lines = sorted((*lines, *set_aside_lines), key=attrgetter("index"))
-    return Expectations("hold" if holding == len(lines) else "fail", heading(join_clauses(counts)), tuple(all_lines))
+    return Expectations(
+        "hold" if holding == len(lines) else "fail", format_heading(join_clauses(counts)), tuple(all_lines)
+    )
 
 
 def _has_expectations(story: Scenario) -> bool:
     """Look in the file itself, because a scenario with a switch off is loaded without its expectations."""
-    tree = written_tree(story)
-    return any(data_of(node) for key in ("expect", "answers") if (node := tree.get(key)))
+    tree = parse_written_tree(story)
+    return any(strip_positions(node) for key in ("expect", "answers") if (node := tree.get(key)))
 
 
 def _describe_requirement(expectation: Expectation, names: RunNames) -> LocalizedText:
-    return with_translations(expectation.say) if expectation.say else names.written(partial(requirement, expectation))
+    return (
+        with_translations(expectation.say)
+        if expectation.say
+        else names.written(partial(describe_requirement, expectation))
+    )

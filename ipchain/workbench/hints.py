@@ -11,21 +11,21 @@ from typing import Any, Final, Literal
 
 from msgspec import Struct
 
-from ipchain.answers.causes import inset
+from ipchain.answers.causes import parenthesise_reason
 from ipchain.answers.model import Reply
-from ipchain.answers.replays import Replays, can_replay, differ
+from ipchain.answers.replays import Replays, can_replay, values_differ
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row
-from ipchain.answers.short import heading, short_of
+from ipchain.answers.short import format_heading, shorten_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import QuestionTold
-from ipchain.scenario.changes import Change, Unplayable, differences
-from ipchain.scenario.completing.change_names import change_name, row_name
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.changes import Change, Unplayable, find_changed_fields
+from ipchain.scenario.completing.change_names import describe_change, describe_event
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.completing.run_names import RunNames
-from ipchain.scenario.completing.setting_names import settings_of
+from ipchain.scenario.completing.setting_names import describe_changed_settings
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.switches import row_ids, subject_taken_by
+from ipchain.scenario.switches import find_subject_lost_by_switch, list_switchable_ids
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import as_clause, as_sentence, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
@@ -55,18 +55,18 @@ class Hint(Struct, frozen=True, kw_only=True):
     then: LocalizedText
 
 
-def in_order(rows: Sequence[Row]) -> tuple[str, ...]:
+def order_switches(rows: Sequence[Row]) -> tuple[str, ...]:
     """Order the switches: those that touch the question first, and then faults, settings, steps and loads."""
     ordered = sorted(rows, key=lambda row: (not row.touches, _KIND_ORDER.index(row.kind)))
     return tuple(row.switch for row in ordered)
 
 
-def value_text(value: Any) -> str:
+def serialise_value(value: Any) -> str:
     """Serialise the value of an answer, so that the page can compare two."""
     return json.dumps(value, sort_keys=True)
 
 
-def compared_value(question: QuestionTold) -> list[tuple[str, Any]]:
+def list_cell_values(question: QuestionTold) -> list[tuple[str, Any]]:
     """List each cell of a comparison with the value of its answer."""
     return [(reply.cell, reply.value) for reply in question.replies]
 
@@ -90,8 +90,8 @@ class Hints:
         """Build the hint that says why the toggled scenario has no answer."""
         written = self._story.written or self._story
         clause = _say("cannot", change=self._name_toggle(row), why=as_clause(why))
-        if subject := subject_taken_by(row.switch, written):
-            subject_name = row_name(subject, written, RunNames(written))
+        if subject := find_subject_lost_by_switch(row.switch, written):
+            subject_name = describe_event(subject, written, RunNames(written))
             clause = _say(
                 "is-asked" if subject == row.switch else "needed", change=self._name_toggle(row), what=subject_name
             )
@@ -100,15 +100,15 @@ class Hints:
     def of_run(self, row: Row, toggled: Scenario, toggled_run: RunFacts, until_ns: int | None) -> Hint:
         """Build the hint from the run of the scenario in which this row's switch is toggled."""
         assert self._run is not None, "a comparison has no run"
-        question = questions_of(self._story)[0]
+        question = list_questions(self._story)[0]
         before, after = reply_to(self._run, question), reply_to(toggled_run, question)
-        short = short_of(after.answer).answer
+        short = shorten_answer(after.answer).answer
         is_metric = isinstance(after.value, float)
 
-        if before.answer == after.answer or not differ([before.value], [after.value]):
+        if before.answer == after.answer or not values_differ([before.value], [after.value]):
             is_near = is_metric and before.answer != after.answer
             clause = _say("same-figure" if is_near else "same", change=self._name_toggle(row))
-            return self._build_hint(row, "same", clause, short, value_text(after.value))
+            return self._build_hint(row, "same", clause, short, serialise_value(after.value))
 
         finding: Finding = "differs"
         if row.state == "on" and after.value not in (None, "unknown") and can_replay(self._run):
@@ -116,23 +116,23 @@ class Hints:
             self._replays.until_ns = until_ns
             with suppress(Unplayable):
                 trial = self._replays.test(self._build_change(row, toggled, self._replays))
-                has_same_answer = trial.answer is not None and not differ([trial.answer.value], [after.value])
+                has_same_answer = trial.answer is not None and not values_differ([trial.answer.value], [after.value])
                 if has_same_answer and trial.finding in ("decides", "chance"):
                     finding = trial.finding
 
         key = "no-subject" if after.value is None else "decides"
         if finding == "chance":
             key = "chance-figure" if is_metric else "chance"
-        if short == short_of(before.answer).answer:
-            short = heading(after.answer)
-        clause = _say(key, change=self._name_toggle(row), answer=inset(after.answer))
-        return self._build_hint(row, finding, clause, short, value_text(after.value))
+        if short == shorten_answer(before.answer).answer:
+            short = format_heading(after.answer)
+        clause = _say(key, change=self._name_toggle(row), answer=parenthesise_reason(after.answer))
+        return self._build_hint(row, finding, clause, short, serialise_value(after.value))
 
     def of_comparison(self, row: Row, before: QuestionTold, after: QuestionTold, short: LocalizedText) -> Hint:
         """Build the hint from two comparisons over the same seeds. A comparison names no causes."""
-        old, new = compared_value(before), compared_value(after)
+        old, new = list_cell_values(before), list_cell_values(after)
         has_changed = len(old) != len(new) or any(
-            old_cell != new_cell or differ([old_value], [new_value])
+            old_cell != new_cell or values_differ([old_value], [new_value])
             for (old_cell, old_value), (new_cell, new_value) in zip(old, new, strict=True)
         )
 
@@ -140,15 +140,15 @@ class Hints:
         if has_changed:
             key = "decides"
         clause = _say(key, change=self._name_toggle(row), answer=as_clause(short))
-        return self._build_hint(row, "differs" if has_changed else "same", clause, short, value_text(new))
+        return self._build_hint(row, "differs" if has_changed else "same", clause, short, serialise_value(new))
 
     def _build_change(self, row: Row, toggled: Scenario, replays: Replays[Reply]) -> Change:
         """Express the toggle as a change for the test of `but_for`."""
-        remaining = set(row_ids(toggled))
-        removed = [name for name in row_ids(self._story) if name not in remaining]
+        remaining = set(list_switchable_ids(toggled))
+        removed = [name for name in list_switchable_ids(self._story) if name not in remaining]
         if row.kind != "setting":
             return replays.change("+".join(removed))
-        altered = differences(self._story, toggled, replays.story)
+        altered = find_changed_fields(self._story, toggled, replays.story)
         altered = {key: altered[key] for key in altered.keys() - _FIELDS_WITHOUT_EFFECT}
         return Change(row.switch, "setting", gone=frozenset(removed), altered=altered)
 
@@ -157,9 +157,13 @@ class Hints:
         if row.switch in self._story.switched_off:
             return _say("with", what=make_literal_clause(row.name))
         if row.kind != "setting":
-            return change_name(Change(row.switch, "without", (row.switch,)), written, RunNames(written))
+            return describe_change(Change(row.switch, "without", (row.switch,)), written, RunNames(written))
 
-        default = next(entry.setting.default for entry in settings_of(self._story) if entry.setting.name == row.switch)
+        default = next(
+            entry.setting.default
+            for entry in describe_changed_settings(self._story)
+            if entry.setting.name == row.switch
+        )
         key = f"set-{row.switch.removesuffix('.model').replace('.', '-')}-{default}"
         if key in _say and row.switch != "dated_by":
             return _say(key)
@@ -168,7 +172,7 @@ class Hints:
     def _build_hint(
         self, row: Row, finding: Finding, clause: Sentence, short: LocalizedText | None, value: str
     ) -> Hint:
-        sentence, name = as_sentence(clause), heading(self._name_toggle(row))
+        sentence, name = as_sentence(clause), format_heading(self._name_toggle(row))
 
         def format_rest(language: Language) -> str:
             return sentence.in_language(language).removeprefix(name.in_language(language))

@@ -9,20 +9,20 @@ from contextlib import suppress
 from typing import Final, NamedTuple
 
 from ipchain.api.scenario import Scenario, load_text
-from ipchain.problems import IGNORED, OPTION, Position, Problem, ScenarioError
+from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Problem, ScenarioError
 from ipchain.scenario import model
-from ipchain.scenario.files import SUFFIX, ScenarioSource, in_memory, is_needs
-from ipchain.scenario.loader import with_fitting_questions
+from ipchain.scenario.files import SUFFIX, ScenarioSource, is_needs_file, make_source_in_memory
+from ipchain.scenario.loader import load_dropping_unfit_questions
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.needs.reading import load_needs
-from ipchain.scenario.reading.repair import repaired_tree
-from ipchain.scenario.sections.questions import question_data
-from ipchain.scenario.settings import data_of
+from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.sections.questions import encode_question
+from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node
-from ipchain.scenario.yaml.writing import one_line
+from ipchain.scenario.yaml.writing import format_inline_yaml
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section
-from ipchain.workbench.slot_errors import slot_error
+from ipchain.workbench.slot_errors import build_slot_error
 
 Files = Mapping[str, bytes]
 
@@ -45,25 +45,27 @@ class Loaded(NamedTuple):
 def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | None = None) -> Loaded:
     """Load the text, with `switches` switched off if they are given. Raises ScenarioError and UsageError."""
     raw = text.encode(errors="surrogatepass")
-    source = in_memory(name + SUFFIX, raw, {})
-    if is_needs(source):
+    source = make_source_in_memory(name + SUFFIX, raw, {})
+    if is_needs_file(source):
         return Loaded(load_needs(source))
 
-    source = in_memory(source.path, raw, files)
+    source = make_source_in_memory(source.path, raw, files)
     lists = _OptionalLists(source, switches)
     story, question_problems = _load_valid_part(source, lists)
 
     remarks = [_build_remark("not-switched", problem, source) for problem in lists.ignored[_SWITCHES].values()]
-    not_asked = [problem for problem in question_problems if problem.severity == "error" or problem.code == IGNORED]
+    not_asked = [
+        problem for problem in question_problems if problem.severity == "error" or problem.code == IGNORED_OPTION_CODE
+    ]
     remarks += [_build_remark("not-asked", problem, source) for problem in not_asked]
     set_aside = {
         index: _build_remark("set-aside", problem, source) for index, problem in lists.ignored[_EXPECT].items()
     }
-    if all(problem.code == IGNORED for problem in question_problems):
+    if all(problem.code == IGNORED_OPTION_CODE for problem in question_problems):
         return Loaded(Scenario(story), tuple(remarks), set_aside)
 
-    valid_questions = [question_data(question) for question in story.ask]
-    overrides = (*story.overrides, f"ask={one_line(valid_questions)}")
+    valid_questions = [encode_question(question) for question in story.ask]
+    overrides = (*story.overrides, f"ask={format_inline_yaml(valid_questions)}")
     return Loaded(load_text(text, source.path, files, overrides=overrides), tuple(remarks), set_aside)
 
 
@@ -71,21 +73,21 @@ def _load_valid_part(source: ScenarioSource, lists: "_OptionalLists") -> tuple[m
     """Load the scenario again and again, each time without the expectations and switches that caused errors."""
     while True:
         try:
-            return with_fitting_questions(source, lists.build_overrides())
+            return load_dropping_unfit_questions(source, lists.build_overrides())
         except ScenarioError as error:
             errors = [problem for problem in error.problems if problem.severity == "error"]
             if lists.ignore_invalid_items(errors):
                 continue
             # Expectations that the text does not list, such as those of the file that it extends, go all at once.
             with suppress(ScenarioError):
-                loaded = with_fitting_questions(source, (*lists.build_overrides(), f"{_EXPECT}=[]"))
+                loaded = load_dropping_unfit_questions(source, (*lists.build_overrides(), f"{_EXPECT}=[]"))
                 lists.ignored[_EXPECT] = {0: errors[0]}
                 return loaded
             raise
 
 
 def _build_remark(key: str, problem: Problem, source: ScenarioSource) -> LocalizedText:
-    reason = slot_error(problem, source.path).message
+    reason = build_slot_error(problem, source.path).message
     return in_every_language(lambda language: _say(key, why=reason.in_language(language)).text(language))
 
 
@@ -96,7 +98,7 @@ class _OptionalLists:
     """
 
     def __init__(self, source: ScenarioSource, switches: Sequence[str] | None) -> None:
-        tree = repaired_tree(source.raw, source.path, allow_large=False).tree
+        tree = parse_with_repairs(source.raw, source.path, allow_large=False).tree
         self._items = {key: _list_items(tree, key) for key in (_EXPECT, _SWITCHES)}
         self._file = source.path
         self._switches = switches
@@ -105,7 +107,7 @@ class _OptionalLists:
     def _format_remaining_items(self, key: str) -> dict[int, str]:
         """Return the YAML of each item that is not ignored, by its index in the file's list."""
         return {
-            index: one_line(data_of(item))
+            index: format_inline_yaml(strip_positions(item))
             for index, item in enumerate(self._items[key])
             if index not in self.ignored[key]
         }
@@ -117,7 +119,7 @@ class _OptionalLists:
             if ignored:
                 values[key] = f"[{', '.join(self._format_remaining_items(key).values())}]"
         if self._switches is not None:
-            values[_SWITCHES] = one_line([*self._switches])
+            values[_SWITCHES] = format_inline_yaml([*self._switches])
         return [f"{key}={value}" for key, value in values.items()]
 
     def ignore_invalid_items(self, errors: Iterable[Problem]) -> bool:
@@ -137,7 +139,7 @@ class _OptionalLists:
 
     def _find_item_at(self, key: str, position: Position) -> int | None:
         """Return the index of the item that holds an error's position, in the override or in the file."""
-        if position.source.name == OPTION and position.source.lines[0].startswith(f"{key}="):
+        if position.source.name == OVERRIDE_SOURCE and position.source.lines[0].startswith(f"{key}="):
             end_column = len(f"{key}=[")
             for index, text in self._format_remaining_items(key).items():
                 end_column += len(f"{text}, ")

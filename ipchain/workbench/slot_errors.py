@@ -11,11 +11,11 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.problems import Problem
-from ipchain.scenario.describing.error_pages import error_pages
-from ipchain.sentences.catalogue import Language, find, template
+from ipchain.scenario.describing.error_pages import load_error_pages
+from ipchain.sentences.catalogue import Language, find_template, get_template
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
 from ipchain.sentences.sentence import Section, Sentence, translate
-from ipchain.sentences.translation import translated_message
+from ipchain.sentences.translation import translate_message
 
 _MAX_SUGGESTIONS: Final = 3
 _SENTENCE_ENDS: Final = ".?\N{IDEOGRAPHIC FULL STOP}\N{FULLWIDTH QUESTION MARK}"
@@ -44,11 +44,11 @@ class SlotError(Struct, frozen=True, rename="camel"):
     keys: tuple[str, ...]
 
 
-def slot_error(problem: Problem, file: str) -> SlotError:
+def build_slot_error(problem: Problem, file: str) -> SlotError:
     """Reword a problem for the form. `file` is the path of the scenario being edited."""
     suggestions = [text for text in (problem.note, *problem.advice) if text and not _REFERS_TO_YAML.search(text)]
     is_of_another_row = problem.note.endswith(" there")
-    code_title = with_translations(error_pages()[problem.code].title)
+    code_title = with_translations(load_error_pages()[problem.code].title)
     return SlotError(
         code=problem.code,
         line=problem.line if problem.file == file else 0,
@@ -56,25 +56,25 @@ def slot_error(problem: Problem, file: str) -> SlotError:
         length=problem.length,
         message=_word_for_slot(code_title, problem.message),
         suggestion=_word_for_slot(say("check-marked"), *suggestions[:_MAX_SUGGESTIONS]),
-        in_text=with_original(code_title, problem.message, problem.note, *problem.advice),
+        in_text=translate_or_keep_english(code_title, problem.message, problem.note, *problem.advice),
         keys=() if is_of_another_row else tuple(_QUOTED_KEY.findall(f"{problem.message} {problem.note}")),
     )
 
 
-def error_without_slot(message: str) -> SlotError:
+def build_error_without_slot(message: str) -> SlotError:
     """Build the error for a mistake that has no position in the text, such as a wrong file name."""
-    text = with_original(say("not-played"), message)
+    text = translate_or_keep_english(say("not-played"), message)
     return SlotError("", 0, 0, 0, text, LocalizedText(en=""), text, ())
 
 
-def with_original(fallback: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
+def translate_or_keep_english(fallback: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
     """Translate the clauses into sentences, keeping the English of any that has no translation.
 
     If the first clause has no translation, `fallback` comes before it.
     """
 
     def write(language: Language) -> str:
-        translations = {clause: translated_message(clause, language) for clause in clauses if clause}
+        translations = {clause: translate_message(clause, language) for clause in clauses if clause}
         lead = "" if translations.get(clauses[0]) else translate(fallback, language)
         texts = [
             translation or say("in-english", text=clause).text(language) for clause, translation in translations.items()
@@ -90,7 +90,7 @@ def _word_for_slot(fallback: Sentence | LocalizedText, *clauses: str) -> Localiz
     def write(language: Language) -> str:
         if not clauses:
             return ""
-        translations = (translated_message(clause, language) for clause in clauses)
+        translations = (translate_message(clause, language) for clause in clauses)
         texts = [_replace_keys_by_labels(translation, language) for translation in translations if translation]
         if not texts:
             texts = [translate(fallback, language)]
@@ -102,7 +102,7 @@ def _word_for_slot(fallback: Sentence | LocalizedText, *clauses: str) -> Localiz
 def _replace_keys_by_labels(message: str, language: Language) -> str:
     def format_label(quoted_key: re.Match[str]) -> str:
         key = quoted_key[1]
-        label = find(language, "word-slot", key) or find(language, "workbench-names", key)
+        label = find_template(language, "word-slot", key) or find_template(language, "workbench-names", key)
         return say("label", text=label).text(language) if label else f"'{key.replace('_', ' ')}'"
 
     return re.sub(r"(?:the keys? )?'([a-z_]+)'", format_label, message)
@@ -114,4 +114,4 @@ def _join_as_sentences(language: Language, *clauses: str) -> str:
     for clause in filter(None, clauses):
         ending = "" if clause[-1] in _SENTENCE_ENDS else full_stop
         sentences.append(clause[0].upper() + clause[1:] + ending)
-    return template(language, "language", "space").join(sentences)
+    return get_template(language, "language", "space").join(sentences)

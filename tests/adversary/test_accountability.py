@@ -3,7 +3,7 @@
 import pytest
 from liars import broken, lies, play, refusals, story
 
-from ipchain.checkers.consensus.accusations import OnlyLiarsAccused
+from ipchain.checkers.consensus.accusations import OnlyByzantineAccused
 from ipchain.identity.keys import IdealSignatures
 from ipchain.office import equivocation_detector
 from ipchain.scenario.loader import parse
@@ -32,7 +32,9 @@ def test_every_honest_office_gets_the_proof_of_an_equivocation(model):
 @pytest.mark.slow
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_a_lie_is_proved_after_the_oldest_statements_are_forgotten(model, monkeypatch):
-    monkeypatch.setattr(equivocation_detector, "MOST_NOTES", 600)  # enough for the five seconds between two comparisons
+    monkeypatch.setattr(
+        equivocation_detector, "MAX_STORED_NOTES", 600
+    )  # enough for the five seconds between two comparisons
     text = story(model, "equivocate", falls=False, first="QX", seconds=100)
     result = play(text.replace("at: 10 s", "at: 60 s").replace("until: 37 s", "until: 85 s"), keep_messages=False)
     assert held(result) == {(office, "QX") for office in HONEST}
@@ -91,7 +93,7 @@ def test_an_expectation_that_asks_too_little_or_too_much_is_explained(check, cod
 
 def test_a_false_accusation_is_caught_and_a_true_one_is_not():
     def found(*events):
-        guarantee = OnlyLiarsAccused(frozenset({"QX"}), IdealSignatures("accusations"))
+        guarantee = OnlyByzantineAccused(frozenset({"QX"}), IdealSignatures("accusations"))
         for now, event in enumerate(events):
             guarantee.observe(now, event)
         return guarantee.tally

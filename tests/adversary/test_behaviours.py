@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from liars import accused, broken, lies, play, refusals, story
 
-from ipchain.adversary.catalogue import DECEITS, is_possible_under
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 
 BEAR_LIARS = ("pbft", "hotstuff", "tendermint")
 
@@ -69,7 +69,7 @@ IN_ANOTHER_STORY = {
 CASES = [
     (model, how)
     for model in BEAR_LIARS
-    for how in DECEITS
+    for how in BYZANTINE_BEHAVIOURS
     if is_possible_under(how, model) and (model, how) not in IN_ANOTHER_STORY
 ]
 
@@ -89,7 +89,7 @@ def test_a_liar_does_what_is_said_of_it_and_breaks_nothing(model, how):
 
 
 def test_every_model_that_bears_liars_has_two_dozen_ways_to_lie():
-    assert all(sum(is_possible_under(how, model) for how in DECEITS) >= 24 for model in BEAR_LIARS)
+    assert all(sum(is_possible_under(how, model) for how in BYZANTINE_BEHAVIOURS) >= 24 for model in BEAR_LIARS)
 
 
 @pytest.mark.slow
@@ -114,4 +114,4 @@ def test_the_same_seed_gives_the_same_lies():
 
 def test_the_page_on_dishonest_offices_names_every_way_to_lie():
     page = (Path(__file__).parents[2] / "docs" / "dishonest-offices.md").read_text(encoding="utf-8")
-    assert all(f"`{how}`" in page for how in DECEITS)
+    assert all(f"`{how}`" in page for how in BYZANTINE_BEHAVIOURS)

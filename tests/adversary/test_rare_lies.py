@@ -6,10 +6,10 @@ import pytest
 from liars import broken, lies, play, story
 
 from ipchain.experiment.runner import run
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import Byzantine, Fault
-from ipchain.search.fuzz.schedule import drawn
+from ipchain.search.fuzz.schedule import draw_schedule
 
 pytestmark = pytest.mark.slow
 
@@ -32,8 +32,8 @@ RARE = [
 
 def lying(model, how):
     """Drawn storms in which nobody else stays broken; each office lies in its turn, but for those that are asked."""
-    for scenario in (drawn(model, seed, draw=1) for seed in SEEDS):
-        if byzantine_offices(scenario) or any(fault.id.startswith("broken-") for fault in scenario.faults):
+    for scenario in (draw_schedule(model, seed, draw=1) for seed in SEEDS):
+        if find_byzantine_offices(scenario) or any(fault.id.startswith("broken-") for fault in scenario.faults):
             continue
         until_us = min(step.at_us for step in scenario.steps if step.id == "core-settles")
         asked = {getattr(step.act, "at_office", None) for step in scenario.steps}

@@ -6,10 +6,10 @@ import pytest
 from liars import broken, play
 
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.licence_conflicts import licence_conflicts
-from ipchain.metrics.priority import priority_claims
+from ipchain.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.metrics.priority import list_priority_claims
 from ipchain.office.own_entries import OwnEntries
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario_driver import office_setup as furnishing
 from ipchain.trace import EntryExecuted, RegisterShown
 
@@ -88,7 +88,7 @@ def test_one_wrong_year_ends_no_term(model):
 
 @pytest.mark.usefixtures("misdated")
 def test_it_would_where_nobody_looks_at_the_time_of_the_block(monkeypatch):
-    monkeypatch.setattr(furnishing, "latest_start", lambda _scenario: None)
+    monkeypatch.setattr(furnishing, "find_latest_start_date", lambda _scenario: None)
     result = play(STORY.replace("MODEL", "pbft"))
     seen = [event for _, event in result.trace if type(event) is RegisterShown and event.office == "QM"]
     assert ("QM", "expired") in {state for event in seen if event.right == "mark" for state in event.statuses}
@@ -98,11 +98,11 @@ def test_it_would_where_nobody_looks_at_the_time_of_the_block(monkeypatch):
 def test_measures_date_entries_as_the_registers_did(misdate, day):
     misdate(day, unasked=True)
     result = play(MEASURED)
-    start, records = latest_start(result.scenario), result.trace.records
+    start, records = find_latest_start_date(result.scenario), result.trace.records
 
-    (claim,) = priority_claims(records, start)
+    (claim,) = list_priority_claims(records, start)
     assert (claim.judged_on - result.scenario.calendar).days <= 1
-    assert licence_conflicts(records, start).false_rejections == ()
-    assert licence_conflicts(records, start).refused == ("again",)
+    assert find_licence_conflicts(records, start).false_rejections == ()
+    assert find_licence_conflicts(records, start).refused == ("again",)
     claims = Interoperability(result.scenario, records).claims
     assert {found.due_on for found in claims} <= {date(2026, 12, 31), date(2027, 1, 1)}

@@ -12,16 +12,16 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.cli.schema import advice_schema
+from ipchain.cli.schema import build_advice_schema
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice import wording
-from ipchain.report.advice.sheet import advice_lines, advice_page
-from ipchain.scenario.data.offices import known_codes
+from ipchain.report.advice.sheet import render_advice_lines, render_advice_page
+from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs.model import Trial
 from ipchain.scenario.needs.reading import parse_needs
-from ipchain.scenario.needs.trials import comparison_text
+from ipchain.scenario.needs.trials import build_comparison_text
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_needs import against_arithmetic, against_replays
@@ -73,7 +73,7 @@ def test_a_second_chance_keeps_a_default_from_excluding():
     raft = advice.data.register.rows[1]
 
     assert (advice.register, raft.remedies, raft.settings["heartbeat"]) == ("raft", ("quiet",), "1 s")
-    assert any("heartbeat 1 s" in str(line) for line in advice_lines(advice.data, "en"))
+    assert any("heartbeat 1 s" in str(line) for line in render_advice_lines(advice.data, "en"))
     assert ("down", 0, "hub") in {(one.need, one.value, one.choice) for one in advice.data.register.changes}
     assert ipchain.run(ipchain.load_text(advice.data.replays["choice.yaml"])).ok
 
@@ -102,7 +102,7 @@ def test_both_sides_of_a_cut_go_on_only_with_two_ledgers():
 @pytest.mark.slow
 def test_when_nothing_fits_only_the_needs_in_conflict_are_named():
     assert (advised("liar").fits, advised("liar").conflict) == (False, ("dishonest",))
-    assert "note-left-out" in [fact.key for _, fact in wording.facts(advised("liar").data)]
+    assert "note-left-out" in [fact.key for _, fact in wording.list_key_facts(advised("liar").data)]
     assert advised("votes").conflict == ("fewest_to_block", "filings_behind")
     assert "50 %" in advised("votes").answer
     assert "1 %" not in advised("votes").answer
@@ -125,14 +125,17 @@ def test_scripts_and_build_servers_see_a_failure_only_if_nothing_fits(name, verd
 def test_a_central_database_that_fails_only_by_its_place_is_said_to():
     advice = ipchain.advise({"filings": THREE, "needs": {"cut_off": ["EM"], "wait_in_trouble": "10 s"}}, jobs=1).data
 
-    assert "central-misplaced" in [fact.key for _, fact in wording.facts(advice)]
-    assert "central-fails" in [fact.key for _, fact in wording.facts(advised("region").data)]
+    assert "central-misplaced" in [fact.key for _, fact in wording.list_key_facts(advice)]
+    assert "central-fails" in [fact.key for _, fact in wording.list_key_facts(advised("region").data)]
 
 
 def test_the_sheet_claims_no_lies_and_no_seeds_that_were_not_tried():
-    assert [wording.runs_made(advised(name).data).key for name in ("down", "votes")] == ["foot", "foot-one-seed"]
-    assert "unknown-faults" in [one.key for one in wording.unknown(advised("liar").data)]
-    assert "unknown-faults" not in [one.key for one in wording.unknown(advised("down").data)]
+    assert [wording.describe_run_count(advised(name).data).key for name in ("down", "votes")] == [
+        "foot",
+        "foot-one-seed",
+    ]
+    assert "unknown-faults" in [one.key for one in wording.list_caveats(advised("liar").data)]
+    assert "unknown-faults" not in [one.key for one in wording.list_caveats(advised("down").data)]
 
 
 @pytest.mark.slow
@@ -144,7 +147,7 @@ def test_a_choice_near_its_bound_is_called_close():
     )
 
     assert [(one.name, one.result.need) for one in near.register.close] == [("hub", "storage")]
-    assert wording.facts(near)[0][1].key == "close"
+    assert wording.list_key_facts(near)[0][1].key == "close"
     assert far.register.close == ()
 
 
@@ -163,30 +166,30 @@ def test_interrupted_advice_goes_on_where_it_stopped(tmp_path):
 
 
 def test_a_rounded_figure_stays_on_its_side_of_the_bound():
-    assert wording.rounded(2_034_000, "bytes", 2_000_000).value == 2_030_000
-    assert wording.rounded(2_534_000, "bytes", 2_000_000).value == 2_500_000
+    assert wording.round_amount(2_034_000, "bytes", 2_000_000).value == 2_030_000
+    assert wording.round_amount(2_534_000, "bytes", 2_000_000).value == 2_500_000
 
 
 @pytest.mark.slow
 def test_every_office_files_what_it_registers():
-    needs, _ = parse_needs(json.dumps({"filings": dict.fromkeys(list(known_codes())[:40], 1_000_000)}), "x")
-    (run,) = compare(load_text(comparison_text(needs, {Trial("hub", "", "busy"): ()})), where=WorkerPool(1)).runs
+    needs, _ = parse_needs(json.dumps({"filings": dict.fromkeys(list(list_offices_with_file())[:40], 1_000_000)}), "x")
+    (run,) = compare(load_text(build_comparison_text(needs, {Trial("hub", "", "busy"): ()})), where=WorkerPool(1)).runs
 
     assert run.figure("refused_share.mean") == 0
 
 
 def test_no_real_office_lies_however_many_there_are():
-    needs, _ = parse_needs(json.dumps({"filings": dict.fromkeys(list(known_codes())[:20], 1)}), "x")
+    needs, _ = parse_needs(json.dumps({"filings": dict.fromkeys(list(list_offices_with_file())[:20], 1)}), "x")
     trial = Trial("pbft", "", "lie", liars=15, lie="silent", patience_us=10_000_000)
 
-    assert [office.invented for office in load_text(comparison_text(needs, {trial: ()})).offices] == [True] * 20
+    assert [office.invented for office in load_text(build_comparison_text(needs, {trial: ()})).offices] == [True] * 20
 
 
 @pytest.mark.parametrize("name", FILES)
 def test_the_sheet_is_written_in_both_languages_and_a_title_stays_text(name):
     advice = replace(advised(name).data, title="<b>ours</b>")
     for language in ("en", "zh"):
-        page = advice_page(advice, language).decode()
+        page = render_advice_page(advice, language).decode()
         assert advised(name).answer.text(language) in page
         assert "<b>ours" not in page
 
@@ -198,7 +201,7 @@ def test_advice_is_a_comparison_that_workers_play_and_an_archive_reproduces(tmp_
     Path("two.needs.yaml").write_text(text)
     assert main(["advise", "two", "--jobs", "2", "--json"]) == 1
     printed, folder = json.loads(capsys.readouterr().out), Path("runs/two")
-    jsonschema.validate(printed, advice_schema())
+    jsonschema.validate(printed, build_advice_schema())
     assert printed == json.loads((folder / "data/advice.json").read_text())
     assert main(["run", str(folder / "exclusions/unanimity-fewest-to-block.ipchain.yaml"), "--runs", "other"]) == 1
     assert main(["run", "runs", "--dry-run"]) == 5

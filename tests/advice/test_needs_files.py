@@ -9,11 +9,11 @@ from ruamel.yaml import YAML
 import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
-from ipchain.scenario.data.offices import real_codes
-from ipchain.scenario.files import shipped_needs
-from ipchain.scenario.needs.reading import load_needs, needs_schema, parse_needs
-from ipchain.scenario.needs.table import NEEDS, Budget, Counted, Tried
-from ipchain.sentences.catalogue import LANGUAGES, section
+from ipchain.scenario.data.offices import list_real_offices
+from ipchain.scenario.files import list_shipped_needs
+from ipchain.scenario.needs.reading import build_needs_schema, load_needs, parse_needs
+from ipchain.scenario.needs.table import NEEDS, BudgetNeed, NeedTrial, PowerNeed
+from ipchain.sentences.catalogue import LANGUAGES, load_section
 
 THREE = "filings: {EM: 900, IT: 90, MT: 9}\n"
 
@@ -47,7 +47,7 @@ THREE = "filings: {EM: 900, IT: 90, MT: 9}\n"
         (THREE + "validators: 4", "E611", "validators"),
         (THREE + "validators: 0", "E302", "0"),
         (THREE + "validators: 2\nneeds: {down: 2}", "E611", "2"),
-        (f"filings: {{{', '.join(f'{code}: 1' for code in list(real_codes())[:41])}}}", "E604", "filings"),
+        (f"filings: {{{', '.join(f'{code}: 1' for code in list(list_real_offices())[:41])}}}", "E604", "filings"),
         (THREE + "central: JP", "E401", "JP"),
         (THREE + "bandwidth: 1 kbit/s", "E302", "1 kbit/s"),
         (THREE + "needs: {adopted: 5 %}", "E611", "5 %"),
@@ -95,25 +95,25 @@ def test_thousands_keep_their_commas_in_braces():
 
 
 @pytest.mark.sampled(3)
-@pytest.mark.parametrize(("name", "file"), shipped_needs(), ids=lambda one: str(one)[-20:])
+@pytest.mark.parametrize(("name", "file"), list_shipped_needs(), ids=lambda one: str(one)[-20:])
 def test_a_shipped_file_loads_by_name_and_fits_the_schema(name, file):
     assert load_needs(name.rpartition("/")[2]).title.endswith("?")
-    jsonschema.validate(YAML(typ="safe").load(file.read_text()), needs_schema())
+    jsonschema.validate(YAML(typ="safe").load(file.read_text()), build_needs_schema())
     with pytest.raises(jsonschema.ValidationError):
-        jsonschema.validate({"filings": {"EM": 1}, "needs": {"storage": 2}}, needs_schema())
+        jsonschema.validate({"filings": {"EM": 1}, "needs": {"storage": 2}}, build_needs_schema())
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_need_has_its_sentences(language):
     for name, need in NEEDS.items():
-        kinds = ("need", "without", *["figure"] * isinstance(need, Tried | Budget | Counted))
-        assert {f"{kind}-{name}" for kind in kinds} <= section(language, "advice").keys()
+        kinds = ("need", "without", *["figure"] * isinstance(need, NeedTrial | BudgetNeed | PowerNeed))
+        assert {f"{kind}-{name}" for kind in kinds} <= load_section(language, "advice").keys()
 
 
 def test_init_makes_a_needs_file_that_check_accepts_and_run_hands_on(tmp_path, capsys):
     assert main(["init", str(tmp_path), "--template", "needs"]) == 0
     file = tmp_path / "our.needs.yaml"
-    assert json.loads((tmp_path / "ipchain.needs.schema.json").read_text()) == needs_schema()
+    assert json.loads((tmp_path / "ipchain.needs.schema.json").read_text()) == build_needs_schema()
     assert main(["check", str(tmp_path), "--strict"]) == 0
     assert main(["run", str(file)]) == 2
     assert "ipchain advise" in capsys.readouterr().err

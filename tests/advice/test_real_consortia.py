@@ -12,12 +12,12 @@ from ipchain.experiment.advice.judge import Judge, Unplayed
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice import wording
-from ipchain.report.advice.sheet import advice_page
+from ipchain.report.advice.sheet import render_advice_page
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs.model import Candidate, Trial
 from ipchain.scenario.needs.reading import load_needs, parse_needs
 from ipchain.scenario.needs.table import NEEDS
-from ipchain.scenario.needs.trials import comparison_text
+from ipchain.scenario.needs.trials import build_comparison_text
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_needs import against_replays
@@ -52,7 +52,9 @@ def asked(text, question):
             return question(judge, needs)
         except Unplayed:
             for trial, seed in judge.wanted:
-                (run,) = compare(load_text(comparison_text(needs, {trial: ()})), seeds=[seed], where=WorkerPool(1)).runs
+                (run,) = compare(
+                    load_text(build_comparison_text(needs, {trial: ()})), seeds=[seed], where=WorkerPool(1)
+                ).runs
                 runs[trial.name, seed] = run
             judge.wanted.clear()
 
@@ -68,7 +70,7 @@ def test_every_exclusion_fails_and_the_choice_holds(name):
 
     assert list(against_replays(advice)) == []
     assert ipchain.run(ipchain.load_text(advice.replays["choice.yaml"])).ok
-    assert all(advice_page(advice, language) for language in ("en", "zh"))
+    assert all(render_advice_page(advice, language) for language in ("en", "zh"))
 
 
 def test_a_central_database_needs_a_witness_and_sits_where_the_file_says():
@@ -95,7 +97,7 @@ def test_only_validators_count_for_faults_and_the_platform_is_named():
 
     assert advice.register == "raft"
     assert (set(choice.validators), len(choice.members)) == ({"EM", "EP", "IT"}, 5)
-    assert "Fabric" in wording.facts(advice.data)[-1][1].text()
+    assert "Fabric" in wording.list_key_facts(advice.data)[-1][1].text()
 
 
 @pytest.mark.sampled(3)
@@ -142,10 +144,10 @@ def test_a_change_below_the_limit_of_theory_is_found():
     text = f"filings: {{{filings}}}\nneeds: {{down: 1, wait_in_trouble: 15 s}}"
 
     def changes(judge, needs):
-        harder = [needs.but("down", count) for count in range(2, 7)]
+        harder = [needs.with_need("down", count) for count in range(2, 7)]
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(type(needs), "candidates", (Candidate("pbft"),))
-            found = Adviser(judge).changes_of_register(Candidate("pbft"), "down")
+            found = Adviser(judge).find_register_changes(Candidate("pbft"), "down")
         return found, next(one.count("down") for one in harder if not judge.fits(one, Candidate("pbft")))
 
     found, first_miss = asked(text, changes)
@@ -157,7 +159,7 @@ def test_a_change_below_the_limit_of_theory_is_found():
 def test_faults_among_many_offices_are_played_with_the_validators_and_a_few_others():
     needs = load_needs("madrid")
     trial = Trial("pbft", "", "lie", liars=1, lie="silent", patience_us=30_000_000)
-    scenario = load_text(comparison_text(needs, {trial: ()}))
+    scenario = load_text(build_comparison_text(needs, {trial: ()}))
 
     assert (len(needs.members), len(scenario.governance.constitution.validators)) == (115, 13)
     assert 13 < len(scenario.offices) < 20

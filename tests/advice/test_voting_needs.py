@@ -7,21 +7,21 @@ import pytest
 from msgspec.structs import replace
 
 import ipchain
-from ipchain.api.scenario_data import data_of
+from ipchain.api.scenario_data import to_yaml_data
 from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.decisions import Rules
+from ipchain.experiment.advice.decisions import VotingRules
 from ipchain.experiment.advice.judge import Judge
 from ipchain.experiment.advice.search import advise
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.advice.sheet import advice_page
-from ipchain.scenario.data.offices import known_codes
+from ipchain.report.advice.sheet import render_advice_page
+from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs.model import Trial
 from ipchain.scenario.needs.reading import parse_needs
 from ipchain.scenario.needs.table import NEEDS as NEEDS_TABLE
-from ipchain.scenario.needs.trials import VOTE_US, comparison_text
-from ipchain.scenario.yaml.writing import yaml_text
+from ipchain.scenario.needs.trials import VOTE_US, build_comparison_text
+from ipchain.scenario.yaml.writing import format_yaml_document
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_quotas import against_quotas, drawn_votes
@@ -45,12 +45,12 @@ def test_unanimity_is_excluded_for_lapsing_and_the_exclusion_replays(tmp_path):
     for need in ("lapsed", "time_to_decide", "losing"):
         (file := tmp_path / "replay.ipchain.yaml").write_text(advice.replays[results["unanimity"][need].replay])
         assert "DOES NOT HOLD" in repr(ipchain.run(file))
-    assert all(advice_page(advice, language) for language in ("en", "zh"))
+    assert all(render_advice_page(advice, language) for language in ("en", "zh"))
 
 
 def decided(file):
     """Advice on the voting rule alone, which takes no run."""
-    return Adviser(Judge(parse_needs(yaml_text(data_of(file)), "t")[0], {})).decisions()
+    return Adviser(Judge(parse_needs(format_yaml_document(to_yaml_data(file)), "t")[0], {})).decisions()
 
 
 def figures(row):
@@ -116,7 +116,7 @@ def test_the_own_rule_wins_if_it_fits_and_is_shown_if_not():
 
 
 def test_a_figure_that_cannot_be_counted_is_not_known():
-    codes = list(known_codes())
+    codes = list(list_offices_with_file())
     weights = {code: 1_000_003 + number**4 * 7919 for number, code in enumerate(codes)}
     file = {"filings": dict.fromkeys(codes, 5), "rule": {"model": "weighted", "weights": weights}}
     own = decided(file | {"needs": {"least_power": "4 %"}}).rows[0]
@@ -130,8 +130,8 @@ def test_a_figure_that_cannot_be_counted_is_not_known():
 def test_motions_counted_without_a_ledger_end_as_in_a_run(name):
     own = "rule: {model: two-chamber, weights: {EM: 5, KE: 2}, veto: AP, present: 2/3}"
     needs = parse_needs(f"filings: {{EM: 9000, KE: 500, AP: 400}}\nvoters: {{turnout: 70 %}}\n{own}", "t")[0]
-    (run,) = compare(load_text(comparison_text(needs, {Trial(name, "", "votes"): ()})), where=WorkerPool(1)).runs
-    rules, played = Rules(needs), {need: run.figure(NEEDS_TABLE[need].figure) for need in ("lapsed", "losing")}
+    (run,) = compare(load_text(build_comparison_text(needs, {Trial(name, "", "votes"): ()})), where=WorkerPool(1)).runs
+    rules, played = VotingRules(needs), {need: run.figure(NEEDS_TABLE[need].figure) for need in ("lapsed", "losing")}
     played["time_to_decide"] = run.figure("decision_time.median") * needs.voters.open_for_us / VOTE_US
 
     assert {need: rules.figure(name, need) for need in played} == pytest.approx(played, rel=0.03)

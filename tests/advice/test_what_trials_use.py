@@ -5,7 +5,7 @@ import pytest
 import ipchain
 from ipchain.cli.app import main
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import cells_of, parse
+from ipchain.scenario.loader import load_all_cells, parse
 
 TRIALS = """\
 ipchain: 1
@@ -39,7 +39,7 @@ def test_a_trial_sets_several_keys_and_its_resolved_text_gives_the_same_runs():
     assert [(row["trial"], row["seed"]) for row in first.runs] == [("one", 1), ("one", 2), ("one", 3), ("two", 1)]
     assert [row["trace_sha256"] for row in first.runs] == [row["trace_sha256"] for row in again.runs]
     assert (first.left_over, first.verdict) == (0, "holds")
-    assert [[one.id for one in cell.expect] for cell in cells_of(again.scenario.value)] == [["fast"], []]
+    assert [[one.id for one in cell.expect] for cell in load_all_cells(again.scenario.value)] == [["fast"], []]
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ import re
 from wording import pattern
 
 from ipchain.checkers.verdict import Finding
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.trace import EffectShown, RegisterShown, StepDecided, StoreOpened, VoteCast
 
 LATIN_SENTENCE = re.compile(r"[a-z]+ [a-z]+ [a-z]+")
@@ -22,7 +22,7 @@ def falsehoods(result, answer):
 
 def ledgers(result):
     """The honest offices' copies by name: block digests, and entries by digest."""
-    liars, names = byzantine_offices(result.scenario), {one.code: one.name for one in result.scenario.offices}
+    liars, names = find_byzantine_offices(result.scenario), {one.code: one.name for one in result.scenario.offices}
     return {
         names[office]: (
             [record.header.digest for record in copy],
@@ -101,7 +101,7 @@ def _counts(result, answer):
 def _owner(result, answer):
     """The owners on the record are those of an honest office's copy, and the sentence names them."""
     names = {one.id: one.name.removesuffix(" (invented)") for one in result.scenario.parties}
-    liars, shown = byzantine_offices(result.scenario), [event for _, event in _events(result, RegisterShown)]
+    liars, shown = find_byzantine_offices(result.scenario), [event for _, event in _events(result, RegisterShown)]
     for asked in (one for one in answer.questions if one.kind == "owner" and "as_of" not in one.slots):
         for right, title in asked.value.items() if isinstance(asked.value, dict) else ():
             copies = [one.owners for one in shown if one.right == right and one.office not in liars]

@@ -5,8 +5,8 @@ from datetime import timedelta
 from first_line_model import printed, tag_of, unit_of
 from legal_model import day_of
 
-from ipchain.sentences.catalogue import ENGLISH, template
-from ipchain.sentences.clauses import answer_clause, format_date, make_literal_clause, reason
+from ipchain.sentences.catalogue import ENGLISH, get_template
+from ipchain.sentences.clauses import answer_clause, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -36,7 +36,7 @@ def changed(run, fact, is_time=False):
         yield from (one for one in _names(run, tag_of(fact)) if one.facts.get(tag_of(fact), one) != _code(fact))
     else:
         for name in printed(fact):
-            is_time = f"{{{name}:t}}" in template(ENGLISH, fact.section, fact.key)
+            is_time = f"{{{name}:t}}" in get_template(ENGLISH, fact.section, fact.key)
             for other in changed(run, fact.facts[name], is_time):
                 if (copy := Section(fact.section)(fact.key, **{**fact.facts, name: other})) != fact:
                     yield copy
@@ -49,7 +49,9 @@ def _code(name):
 def _names(run, tag):
     """A text without a code is a reason."""
     if tag is None:
-        return map(reason, ("frozen", "not-owner", "exclusive-conflict", "goods-outside-right", "wrong-code"))
+        return map(
+            describe_reason_code, ("frozen", "not-owner", "exclusive-conflict", "goods-outside-right", "wrong-code")
+        )
     names = {
         "office": {one.code: one.name for one in run.scenario.offices},
         "party": {one.id: one.name for one in run.scenario.parties},

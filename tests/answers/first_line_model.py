@@ -15,9 +15,9 @@ from typing import NamedTuple
 from legal_model import BETWEEN_LEDGERS, CHECKS, LIVE, claims, day_of, frame, plus
 from raw_run import months
 
-from ipchain.ledger.transaction import endorsements_of, transaction_of
-from ipchain.sentences.catalogue import ENGLISH, template
-from ipchain.sentences.clauses import reason
+from ipchain.ledger.transaction import decode_transaction, get_endorsements
+from ipchain.sentences.catalogue import ENGLISH, get_template
+from ipchain.sentences.clauses import describe_reason_code
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import PLACEHOLDER, Sentence
 
@@ -43,7 +43,7 @@ def rule(*keys):
 
 def printed(clause):
     """The names of the facts that a reader sees."""
-    return dict.fromkeys(name for name, _ in PLACEHOLDER.findall(template(ENGLISH, clause.section, clause.key)))
+    return dict.fromkeys(name for name, _ in PLACEHOLDER.findall(get_template(ENGLISH, clause.section, clause.key)))
 
 
 def tag_of(fact):
@@ -186,7 +186,7 @@ def under_fault(run, office, *moments):
 
 
 def because(codes):
-    return lambda fact: any(str(fact) == reason(code) for code in codes)
+    return lambda fact: any(str(fact) == describe_reason_code(code) for code in codes)
 
 
 # ---- faults and waits ---------------------------------------------------------------------------
@@ -362,7 +362,7 @@ def endorsed(run, said):
         if one.concerns.startswith(f"endorse {entry.verb} "):
             rules.append((one.height, int(one.concerns.split()[2])))
     (_, before), (since, needed) = rules[-2:]
-    signed = 1 + len(endorsements_of(transaction_of(entry.body)))
+    signed = 1 + len(get_endorsements(decode_transaction(entry.body)))
     if before <= signed < needed and entry.outcome == "refused":
         yield {"act": entry.reference, "signed": signed, "needed": needed, "since": since, "height": entry.height}
 

@@ -15,25 +15,25 @@ from legal_model import Model, claims, contradicted
 from msgspec import structs
 
 from ipchain.answers import compose, on_rights, on_run, queries, replies
-from ipchain.answers.compose import answer_of, draft_of
+from ipchain.answers.compose import build_answer, build_draft
 from ipchain.answers.replies import reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.run_law import RunLaw
 from ipchain.metrics.flaws import Flaws
 from ipchain.rights import recorded_dealings
 from ipchain.rights.right import Right
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.loader import question_of
-from ipchain.scenario.sections.questions import question_data
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.loader import build_question
+from ipchain.scenario.sections.questions import encode_question
 from ipchain.sentences import clauses, sentence
-from ipchain.sentences.clauses import dated, question_clause
+from ipchain.sentences.clauses import question_clause, with_as_of_date
 
 
 def clauses_of(run):
     """What stands beside the answers: a failure, the remarks and the steps' lines."""
-    draft = draft_of(run)
+    draft = build_draft(run)
     told = (draft.failure.first, draft.failure.more) if draft.failure else ()
-    yield from ((None, dated(clause, run.day)) for clause in told if clause)
+    yield from ((None, with_as_of_date(clause, run.day)) for clause in told if clause)
     yield from ((None, clause) for clause in draft.remarks)
     yield from ((step, line) for step, (line, _) in draft.steps.items())
 
@@ -49,13 +49,13 @@ def wrong_in(model, question, reply, seen):
         wrong = []
         seen.update([("not judged", kind), ("why not", str(why))])
     # The grounds speak of the day of their question.
-    said = ((question.step or None, dated(clause, model.day)) for clause in (reply.answer, *reply.because))
+    said = ((question.step or None, with_as_of_date(clause, model.day)) for clause in (reply.answer, *reply.because))
     wrong += () if model.is_split else contradicted(model, said, seen)
-    return [f"{question_data(question)}: {one}" for one in wrong]
+    return [f"{encode_question(question)}: {one}" for one in wrong]
 
 
 def drawn_questions(scenario, dice):
-    return [question_of(one, scenario) for one in questions_on(scenario, dice)]
+    return [build_question(one, scenario) for one in questions_on(scenario, dice)]
 
 
 def falsehoods_in(result, seen, story=None):
@@ -69,12 +69,14 @@ def falsehoods_in(result, seen, story=None):
     model = _model_of(result, story)
     yield from contradicted(model, clauses_of(run), seen)
     questions = drawn_questions(result.scenario, dice)
-    for question in dict.fromkeys((*questions_of(result.scenario), *questions)):
+    for question in dict.fromkeys((*list_questions(result.scenario), *questions)):
         if question.as_of is None:
             yield from wrong_in(model, question, reply_to(run, question), seen)
     if story:
         yield from _on_another_day(run, model, story, questions, dice, seen)
-    if answer_of(run) != answer_of(RunFacts(replace(result, scenario=replace(result.scenario, title="Is it not so?")))):
+    if build_answer(run) != build_answer(
+        RunFacts(replace(result, scenario=replace(result.scenario, title="Is it not so?")))
+    ):
         yield "another title changes a sentence"
 
 
@@ -175,7 +177,7 @@ def _after_all_terms(story, run):
     if last.get("jump") != "60 years" or not run.outcome(last["id"]) or is_waiting:
         return
     for step in run.effects:
-        reply = reply_to(run, question_of({"legal_effect": step}, run.scenario))
+        reply = reply_to(run, build_question({"legal_effect": step}, run.scenario))
         if "in-effect" in (reply.value or {}).values():
             yield f"in effect after all terms: {reply.question}"
     model = SimpleNamespace(steps=run.steps)
@@ -188,7 +190,7 @@ def _after_all_terms(story, run):
 
 def _changed_by_splitting(one, two, seen):
     """Unless the answer warns of the law across ledgers, both runs give an act the same effect at an office."""
-    if two.crossed or any("across ledgers" in said.en for said in answer_of(two).left_out):
+    if two.crossed or any("across ledgers" in said.en for said in build_answer(two).left_out):
         return
     for step in one.effects.keys() & two.effects.keys():
         if one.results[step].reason != two.results[step].reason:
@@ -231,14 +233,14 @@ def _of_all(read, run, question):
     return structs.replace(reply, question=read(run, question).question)
 
 
-def _holders(run, question, read=on_run.confidential):
+def _holders(run, question, read=on_run.answer_confidential):
     """Whoever holds the entry counts as a reader."""
     tried = {step: [structs.replace(one, came_of_it="read") for one in some] for step, some in run.tried.items()}
     with patch.dict(run.tried, tried):
         return read(run, question)
 
 
-def _one_more(electorate, game_of=on_run.blocking_game):
+def _one_more(electorate, game_of=on_run.build_blocking_game):
     found = game_of(electorate)
     return SimpleNamespace(veto_players=found.veto_players[1:], fewest_to_block=found.fewest_to_block + 1)
 
@@ -250,23 +252,23 @@ def _twice(law, right, accounts=RunLaw.accounts):
     ]
 
 
-def _in_chinese(language, section, key, find=sentence.find):
+def _in_chinese(language, section, key, find=sentence.find_template):
     return find(language, section, "effect-no-effect" if (section, key) == ("ask", "effect-in-effect") else key)
 
 
 WRONG_ANSWERS = {
-    "owner": lambda: patch.object(on_rights, "_family", lambda run, name: [run.law.rights[name]]),
+    "owner": lambda: patch.object(on_rights, "_list_with_divisions", lambda run, name: [run.law.rights[name]]),
     "status": lambda: patch.object(on_rights, "day_before", lambda day: day),
-    "ranks_from": lambda: patch.object(on_rights, "_rivals", lambda *_: ()),
+    "ranks_from": lambda: patch.object(on_rights, "_find_rivals", lambda *_: ()),
     "settles": lambda: patch.object(on_rights.rights, "has_ended", lambda _: False),
     "legal_effect": lambda: patch.object(
-        on_rights.effects, "standing", lambda row: "in-effect" if row.has_effect == "yes" else "no-effect"
+        on_rights.effects, "classify_effect", lambda row: "in-effect" if row.has_effect == "yes" else "no-effect"
     ),
     "owed": lambda: patch.object(RunLaw, "accounts", _twice),
     "outcome": _answering("outcome", ("yes", "yes"), "no"),
     "confidential": lambda: patch.dict(replies._READERS, confidential=_holders),
     "decision": _answering("decision", ("rejected", "motion-rejected"), "lapsed"),
-    "power": lambda: patch.object(on_run, "blocking_game", _one_more),
+    "power": lambda: patch.object(on_run, "build_blocking_game", _one_more),
     "always": _answering("always", ("unknown", "unknown"), "yes"),
     "metric": _reading("metric", _of_all),
     "noticed": _answering("noticed", ("no", "noticed-no"), "stands"),
@@ -278,20 +280,20 @@ longer, rivals are overlooked, a refused mark is safe, an end is not told from n
 WRONG_WORDS = {
     "as-of-ignored": lambda: patch.object(RunFacts, "as_of", lambda run, _: run),
     "day-misprinted": lambda: patch.object(on_rights, "format_date", lambda on: clauses.format_date(on.replace(day=1))),
-    "no-for-yes-in-chinese": lambda: patch.object(sentence, "find", _in_chinese),
+    "no-for-yes-in-chinese": lambda: patch.object(sentence, "find_template", _in_chinese),
 }
 """Mistakes between the question and the reader, and between the value and the print."""
 
 MISTAKES = {
     "licence-after-its-term": lambda: patch.object(
-        Right, "end_of", lambda right, licence, office, on: right.end_at(office, on, licence.goods)
+        Right, "find_licence_end", lambda right, licence, office, on: right.find_end_at(office, on, licence.goods)
     ),
-    "licence-of-expired-mark": lambda: patch.object(recorded_dealings, "_end", lambda *_: None),
+    "licence-of-expired-mark": lambda: patch.object(recorded_dealings, "_find_end", lambda *_: None),
     "forged-sale-has-effect": lambda: patch.object(Flaws, "by_step", lambda *_: {}),
     "yes-after-new-title": lambda: patch.object(compose, "reply_to", _yes_by_the_title),
     "no-filing-was-entered": lambda: patch.object(RunFacts, "_longest_copy", lambda _: []),
     "stale-certificate-valid": lambda: patch.object(RunLaw, "outdated", lambda *_: None),
-    "stale-answer": lambda: patch.object(queries, "_behind", lambda *_: None),
+    "stale-answer": lambda: patch.object(queries, "_describe_staleness", lambda *_: None),
     "effect-at-wipo": lambda: patch.object(recorded_dealings, "INTERNATIONAL_BUREAU", "nowhere"),
     "no-day": lambda: patch.object(clauses, "makes_legal_claim", lambda _: False),
 }

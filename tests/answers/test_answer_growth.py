@@ -4,7 +4,7 @@ import sys
 
 import pytest
 
-from ipchain.answers.compose import answer_of
+from ipchain.answers.compose import build_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
@@ -41,7 +41,7 @@ def lines_run(later, rights):
 
     sys.settrace(trace)
     try:
-        answer_of(RunFacts(result))
+        build_answer(RunFacts(result))
     finally:
         sys.settrace(before)
     return count

@@ -10,16 +10,16 @@ from wording import wording
 
 import ipchain
 from ipchain.answers import replays
-from ipchain.answers.causes import but_for, causes_of, why
+from ipchain.answers.causes import find_all_causes, find_listed_causes, search_causes
 from ipchain.answers.replies import reply_to
 from ipchain.cli import play
 from ipchain.cli.exit_codes import Exit
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import PlannedRun
 from ipchain.experiment.runner import run
-from ipchain.report.data.stored import stored_facts
+from ipchain.report.data.stored import restore_facts
 from ipchain.report.run_folder import read_run
-from ipchain.scenario.loader import cells_of, load, parse
+from ipchain.scenario.loader import load, load_all_cells, parse
 from ipchain.scenario.sections.faults import FaultKind, KeyEvent, RelayTrouble
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.scenario.sections.questions import Question
@@ -47,12 +47,12 @@ def story(ask, *steps, faults=(), more=""):
     return scenario
 
 
-def causes(scenario, find=but_for):
+def causes(scenario, find=find_listed_causes):
     facts, question = RunFacts(run(scenario)), scenario.ask[0]
     return {one.change: one for one in find(facts, question, reply_to(facts, question))}
 
 
-def findings(scenario, find=but_for):
+def findings(scenario, find=find_listed_causes):
     return {change: one.finding for change, one in causes(scenario, find).items()}
 
 
@@ -98,7 +98,7 @@ def test_without_its_payment_a_fee_is_still_due():
 def test_without_a_stated_publication_the_office_publishes_at_once():
     filing = FILING.replace("DE", "GB")
     steps = (filing, "{jump: 2026-07-01}", "{id: gazette, advertise: {right: m, at_office: GB}}", "{jump: 1 year}")
-    found = causes(story("settles: m", *steps), why)["gazette"]
+    found = causes(story("settles: m", *steps), search_causes)["gazette"]
     own_file = RunFacts(run(story("settles: m", filing, "{jump: 2026-07-01}", "{jump: 1 year}")))
     assert (found.finding, found.value) == ("decides", reply_to(own_file, own_file.scenario.ask[0]).value)
     assert found.said.en.startswith('Had UKIPO published "m" at once: ')
@@ -110,7 +110,7 @@ def test_the_search_changes_one_rule_of_a_vote_at_a_time():
     motion = "{id: motion, at: 10 s, propose: {at_office: DE, decision: change-rules, becomes: {quota: 60 %}}}"
     ballots = "{at: 40 s, vote: {proposal: motion, ballots: {DE: yes, EM: yes, GB: yes}}}"
     scenario = story("decision: motion", motion, ballots, more="governance: {quota: 75 %, open_for: 20 s}")
-    found = findings(scenario, why)
+    found = findings(scenario, search_causes)
     assert found["governance.quota=2/3"] == "same"
     assert "decides" not in found.values()
 
@@ -129,7 +129,7 @@ def test_nothing_is_claimed_if_a_day_moves_all_the_same():
     (cause,) = causes(story("ranks_from: m, but_for: [cut]", *steps, faults=[CUT])).values()
 
     assert (cause.finding, cause.value) == ("unknown", None)
-    assert "cut" not in findings(story("ranks_from: m", *steps, faults=[CUT]), why)
+    assert "cut" not in findings(story("ranks_from: m", *steps, faults=[CUT]), search_causes)
 
 
 @pytest.mark.slow
@@ -169,9 +169,9 @@ def test_steps_that_overlap_take_ten_seeds(played):
 
 
 def test_figures_differ_only_if_their_ranges_lie_a_tenth_apart():
-    assert replays.differ([10.0, 12.0], [13.5, 20.0])
-    assert not replays.differ([10.0, 12.0], [13.0, 20.0])
-    assert not replays.differ([0.0], [0.0])
+    assert replays.values_differ([10.0, 12.0], [13.5, 20.0])
+    assert not replays.values_differ([10.0, 12.0], [13.0, 20.0])
+    assert not replays.values_differ([0.0], [0.0])
 
 
 @pytest.mark.slow
@@ -182,7 +182,7 @@ def test_a_figure_that_hardly_moves_is_about_the_same():
 def test_a_change_that_takes_the_subject_away_is_no_cause():
     forged = FILING.replace("at: 5 s", "at: 40 s, signed_by: thief")
     theft = "{id: theft, at: 30 s, for: 30 s, key: {office: DE, event: stolen}}"
-    assert findings(story("outcome: file", forged, faults=[theft]), why) == {}
+    assert findings(story("outcome: file", forged, faults=[theft]), search_causes) == {}
 
 
 def test_a_replay_without_the_right_shows_nothing():
@@ -193,14 +193,14 @@ def test_a_replay_without_the_right_shows_nothing():
 
 
 def test_a_search_that_finds_nothing_claims_nothing():
-    assert findings(story("status: m", FILING, "{jump: 11 years}"), why) == {}
+    assert findings(story("status: m", FILING, "{jump: 11 years}"), search_causes) == {}
 
 
 @pytest.mark.slow
 def test_a_licence_is_no_cause_of_who_owns_a_right():
     licence = "{id: licence, license: {right: m, at_office: DE, from: b, to: c, territory: [DE]}}"
     pledge = "{id: pledge, pledge: {right: m, at_office: DE, from: b, to: c}}"
-    found = findings(story("owner: m", FILING, sale("sale", "b"), licence, pledge), why)
+    found = findings(story("owner: m", FILING, sale("sale", "b"), licence, pledge), search_causes)
     assert [change for change, finding in found.items() if finding == "decides"] == ["sale"]
 
 
@@ -253,7 +253,7 @@ def test_a_replay_measures_a_figure_as_the_run_does(under_load, name):
 @pytest.mark.slow
 def test_a_run_cut_short_a_cell_and_one_of_several_ledgers_are_not_replayed(played):
     result = run(two_sales())
-    cell = run(replace(cells_of(load("two-stories"))[0], ask=load("lying-office").ask))
+    cell = run(replace(load_all_cells(load("two-stories"))[0], ask=load("lying-office").ask))
     parts = RunFacts(run(load("stolen-signers"))).parts.values()
     for facts in (
         RunFacts(replace(result, ended="budget")),
@@ -261,12 +261,12 @@ def test_a_run_cut_short_a_cell_and_one_of_several_ledgers_are_not_replayed(play
         RunFacts(cell),
         *parts,
     ):
-        assert not any(causes_of(facts, searches=True))
+        assert not any(find_all_causes(facts, searches=True))
     assert played == []
 
 
 def test_replays_stop_with_the_budget_of_the_run(played):
-    ((cause,),) = causes_of(RunFacts(replace(run(two_sales()), left_us=0)))
+    ((cause,),) = find_all_causes(RunFacts(replace(run(two_sales()), left_us=0)))
     assert (cause.finding, played) == ("unknown", [])
     assert "budget" in cause.said.en
 
@@ -274,7 +274,7 @@ def test_replays_stop_with_the_budget_of_the_run(played):
 @pytest.mark.slow
 def test_ctrl_c_in_a_replay_keeps_the_run(monkeypatch, tmp_path):
     monkeypatch.setattr(replays, "run", lambda one, **options: replace(run(one, **options), ended="interrupted"))
-    done = play.play(PlannedRun("recorded-use", 1), play.RunSettings(tmp_path, "ideal", "all", False, ()))
+    done = play.run_and_save(PlannedRun("recorded-use", 1), play.RunSettings(tmp_path, "ideal", "all", False, ()))
 
     assert done.code is Exit.INTERRUPTED
     assert read_run(done.shown.folder).summary.answer.questions[0].but_for == ()
@@ -293,7 +293,7 @@ def test_a_run_is_replayed_once_for_all_that_is_written_of_it(played, tmp_path):
 @pytest.mark.parametrize("name", ["double-sale", "asia-cut-off", "exit-with-erasure", "stolen-signers"])
 def test_a_stored_run_gives_the_same_causes(name, tmp_path):
     saved = read_run(ipchain.run(name, seed=5).save(tmp_path))
-    assert causes_of(stored_facts(saved)) == tuple(one.but_for for one in saved.summary.answer.questions)
+    assert find_all_causes(restore_facts(saved)) == tuple(one.but_for for one in saved.summary.answer.questions)
 
 
 @pytest.mark.slow
@@ -316,6 +316,6 @@ def test_a_central_database_under_answers_that_cannot_be_played_says_so():
 @pytest.mark.slow
 def test_why_adds_its_findings_to_the_summary(tmp_path):
     settings = play.RunSettings(tmp_path, "ideal", "all", False, (), searches_causes=True)
-    folder = play.play(PlannedRun("recorded-use", 1), settings).shown.folder
+    folder = play.run_and_save(PlannedRun("recorded-use", 1), settings).shown.folder
     (asked,) = json.loads((folder / "summary.json").read_bytes())["answer"]["questions"]
     assert [one["change"] for one in asked["but_for"] if one["finding"] == "decides"] == ["use", "decision"]

@@ -7,13 +7,13 @@ from drawn_stories import played
 from legal_properties import falsehoods_in
 from wording import pattern, wording
 
-from ipchain.answers.compose import answer_of
-from ipchain.answers.members import of_theft
+from ipchain.answers.compose import build_answer
+from ipchain.answers.members import describe_key_theft
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment import runner
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 
 KEYS = {"yes": "in", "no": "not_in", "unknown": "unknown_in"}
 
@@ -77,14 +77,14 @@ def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_bu
         resale="no",
         later="yes",
     )
-    assert pattern("answer.thief-undone").fullmatch(of_theft(run).more)
-    assert wording("law.title-lost") in {line.step: line.became.en for line in answer_of(run).steps}["granted"]
-    assert page(collect_run_data(runner.run(run.scenario)), "zh")
+    assert pattern("answer.thief-undone").fullmatch(describe_key_theft(run).more)
+    assert wording("law.title-lost") in {line.step: line.became.en for line in build_answer(run).steps}["granted"]
+    assert render_run_page(collect_run_data(runner.run(run.scenario)), "zh")
 
 
 @pytest.mark.parametrize(("law", "upheld"), [("2027-01", "yes"), ("2027-02", "no")])
 def test_it_stays_contested_if_the_challenge_fails_and_under_an_older_law(law, upheld):
-    assert "stands" in of_theft(effects(FORGED, *claim("ann", upheld), law=law, forged="unknown")).more
+    assert "stands" in describe_key_theft(effects(FORGED, *claim("ann", upheld), law=law, forged="unknown")).more
 
 
 def test_the_sale_by_which_the_winner_came_to_own_the_right_stands():

@@ -14,7 +14,7 @@ from drawn_stories import played, story_of
 from legal_properties import MISTAKES, WRONG_ANSWERS, WRONG_WORDS, falsehoods_in, falsehoods_of, finds
 from wording import pattern, wording
 
-from ipchain.answers.compose import answer_of
+from ipchain.answers.compose import build_answer
 from ipchain.answers.replies import reply_to
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.check import check
@@ -23,12 +23,12 @@ from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
 from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.rights.ruling import Refused
-from ipchain.scenario.checking.left_out import OMISSIONS, left_out
-from ipchain.scenario.loader import examine, load, parse, question_of
-from ipchain.scenario.sections.questions import SLOTS
-from ipchain.sentences.catalogue import section
+from ipchain.scenario.checking.left_out import OMISSIONS, describe_omissions
+from ipchain.scenario.loader import build_question, examine, load, parse
+from ipchain.scenario.sections.questions import QUESTION_SLOTS
+from ipchain.sentences.catalogue import load_section
 
 FOLDER = Path(__file__).with_name("stories")
 LAWS = ("2026-12", "2027-01")
@@ -59,11 +59,11 @@ def result_of(name, law="2027-01"):
 
 def answer_to(result):
     assert list(falsehoods_in(result, Counter())) == []
-    return answer_of(RunFacts(result))
+    return build_answer(RunFacts(result))
 
 
 def reply(result, **question):
-    return reply_to(RunFacts(result), question_of(question, result.scenario))
+    return reply_to(RunFacts(result), build_question(question, result.scenario))
 
 
 def all_of(answer):
@@ -130,7 +130,7 @@ def test_the_model_contradicts_no_claim_on_a_drawn_story(seed):
 
 
 def test_every_legal_key_has_a_check():
-    assert legal_model.CHECKS.keys() == section("en", "law").keys()
+    assert legal_model.CHECKS.keys() == load_section("en", "law").keys()
 
 
 @pytest.mark.parametrize("module", [legal_model, answer_model, answer_reader], ids=lambda module: module.__name__)
@@ -141,7 +141,7 @@ def test_the_model_imports_neither_rules_nor_reports(module):
 
 
 def test_every_kind_of_question_has_a_judge_and_a_planted_mistake():
-    assert answer_model.JUDGES.keys() == WRONG_ANSWERS.keys() == SLOTS.keys()
+    assert answer_model.JUDGES.keys() == WRONG_ANSWERS.keys() == QUESTION_SLOTS.keys()
 
 
 @pytest.mark.slow
@@ -204,7 +204,7 @@ def test_an_old_edition_says_that_it_lacks_the_dependency_and_check_says_so_befo
     assert "WIPO" not in answer.law.en
     assert (
         answer.left_out[0].en.partition("(")[0]
-        in page(collect_run_data(result_of("central-attack", "2026-12")), "en").decode()
+        in render_run_page(collect_run_data(result_of("central-attack", "2026-12")), "en").decode()
     )
     old = tmp_path / "old.ipchain.yaml"
     old.write_text(Path(path_of("central-attack")).read_text(encoding="utf-8") + "law: 2026-12\n", encoding="utf-8")
@@ -223,7 +223,7 @@ def test_the_register_of_a_stopped_office_is_read_from_the_longest_copy(law):
 @pytest.mark.parametrize("law", LAWS)
 def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_behind(law):
     result = result_of("stale-certificate-valid", law)
-    lines, shown = lines_of(answer_to(result)), page(collect_run_data(result), "en").decode()
+    lines, shown = lines_of(answer_to(result)), render_run_page(collect_run_data(result), "en").decode()
     assert lines["cert"].startswith("issued, with Aurora as owner; CNIPA was behind by 1 entry")
     assert lines["v"].startswith("genuine, but outdated since 1 January 2026")
     assert lines["q"].startswith("answered: the owner is Aurora; published at EUIPO; CNIPA was behind")
@@ -251,7 +251,7 @@ def test_no_title_gets_a_yes():
 @pytest.mark.slow
 def test_a_liar_without_an_occasion_proves_nothing():
     result = result_of("yes-though-nobody-lied")
-    answer = answer_of(RunFacts(result))
+    answer = build_answer(RunFacts(result))
     assert result.finding is Finding.NOT_TESTED
     assert answer.law.en.startswith("The 3 honest offices")
     assert pattern("observed.strikes.never-lied", offices="QX").search(answer.sentences[-1].en)
@@ -530,8 +530,8 @@ def test_the_load_counts_in_the_replay_where_it_moves_the_day_of_a_step_that_wai
 
 def test_a_run_that_cannot_be_judged_again_gets_no_legal_claim(monkeypatch):
     result = played(story(licence()))
-    monkeypatch.setattr("ipchain.rights.dealing._refusal_to_record", lambda *_: Refused("licence-not-recordable"))
-    assert answer_of(RunFacts(result)).law.en == wording("answer.law-not-known").capitalize() + "."
+    monkeypatch.setattr("ipchain.rights.dealing._check_recordable", lambda *_: Refused("licence-not-recordable"))
+    assert build_answer(RunFacts(result)).law.en == wording("answer.law-not-known").capitalize() + "."
 
 
 # ---- what the model leaves out -------------------------------------------------------------------
@@ -622,15 +622,15 @@ TOUCHING = {
 @pytest.mark.sampled(9)
 @pytest.mark.parametrize("row", OMISSIONS, ids=lambda row: row.key)
 def test_an_omission_is_told_before_and_after_a_run_that_touches_it(row):
-    result, said = played(TOUCHING[row.key]), section("en", "left-out")[row.key]
-    answer = answer_of(RunFacts(result))
-    assert any(said in one for one in left_out(result.scenario))
+    result, said = played(TOUCHING[row.key]), load_section("en", "left-out")[row.key]
+    answer = build_answer(RunFacts(result))
+    assert any(said in one for one in describe_omissions(result.scenario))
     assert any(said in one.en for one in answer.left_out)
 
 
 def test_fees_are_left_out_only_where_the_answer_is_about_them():
     def notes(**check):
-        return len(list(left_out(played(story(PATENT, YEAR, expect=[{"at_end": check}])).scenario)))
+        return len(list(describe_omissions(played(story(PATENT, YEAR, expect=[{"at_end": check}])).scenario)))
 
     assert notes(right="later", status="examination") == 1
     assert notes(right="later", owner="ann") == notes(right="nova", status="registered") == 0
@@ -638,7 +638,7 @@ def test_fees_are_left_out_only_where_the_answer_is_about_them():
 
 def test_a_work_has_no_fees_to_leave_out():
     work = act("novel", "register", "DE", right="later", kind="work", owner="ann")
-    assert not any('"novel"' in one for one in left_out(played(story(work, {"jump": "7 years"})).scenario))
+    assert not any('"novel"' in one for one in describe_omissions(played(story(work, {"jump": "7 years"})).scenario))
 
 
 @pytest.mark.slow
@@ -656,7 +656,10 @@ def test_a_kind_that_the_office_does_not_keep_names_the_files_that_have_it():
 
 @pytest.mark.parametrize("law", LAWS)
 def test_a_plain_story_touches_no_omission(law):
-    assert list(left_out(played(story(EXTENDED, sale(), licence(from_="bob", to="cem"), law=law)).scenario)) == []
+    assert (
+        list(describe_omissions(played(story(EXTENDED, sale(), licence(from_="bob", to="cem"), law=law)).scenario))
+        == []
+    )
 
 
 def test_every_fourth_drawn_story_is_under_an_old_edition_and_some_have_each_fault():

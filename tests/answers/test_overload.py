@@ -3,8 +3,8 @@
 import pytest
 
 import ipchain
-from ipchain.answers.compose import answer_of
-from ipchain.experiment.facts.overload import overload_of
+from ipchain.answers.compose import build_answer
+from ipchain.experiment.facts.overload import find_overload
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 
@@ -60,7 +60,7 @@ HEALTHY = {
 def test_only_a_queue_that_the_load_makes_grow_is_an_overload(model, case):
     seconds, rate, load, more = (OVERLOADED | HEALTHY)[case]
 
-    answer = answer_of(facts_of(file_of(model, seconds, rate, load, **more)))
+    answer = build_answer(facts_of(file_of(model, seconds, rate, load, **more)))
 
     assert (answer.topic == "overload") == (case in OVERLOADED), str(answer)
 
@@ -68,26 +68,26 @@ def test_only_a_queue_that_the_load_makes_grow_is_an_overload(model, case):
 def test_a_processor_that_falls_behind_is_an_overload_after_five_seconds():
     file = file_of("pbft", 5, 400, consensus={"model": "pbft"}, costs={"execute": "5 ms"})
 
-    assert answer_of(facts_of(file)).topic == "overload"
+    assert build_answer(facts_of(file)).topic == "overload"
 
 
 def test_a_rising_rate_that_the_blocks_take_is_no_overload():
     ramp = {"changes": [{"at": "12 s", "rate": "200 / s", "ramp": "yes"}]}
 
-    assert answer_of(facts_of(file_of("pbft", 12, 1, ramp, consensus={"model": "pbft"}))).topic != "overload"
+    assert build_answer(facts_of(file_of("pbft", 12, 1, ramp, consensus={"model": "pbft"}))).topic != "overload"
 
 
 def test_the_overload_comes_before_the_check_that_answers_and_has_its_figures():
     file = file_of("pbft", 20, 40, expect=[{"id": "one", "always": "same-ledger"}], answers="one")
     facts = facts_of(file)
 
-    found = overload_of(facts, facts.timings)
+    found = find_overload(facts, facts.timings)
 
     assert found.per_second(found.offered) == pytest.approx(40, rel=0.1)
     assert found.per_second(found.finished) == pytest.approx(10, rel=0.05)
     assert found.left == len(facts.requests) - len(facts.entries)
     for language in ("en", "zh"):
-        assert str(found.queued) in answer_of(facts).sentences[0].in_language(language)
+        assert str(found.queued) in build_answer(facts).sentences[0].in_language(language)
 
 
 def test_a_comparison_begins_with_the_cell_that_is_overloaded():
@@ -99,5 +99,5 @@ def test_a_comparison_begins_with_the_cell_that_is_overloaded():
 
     first = ipchain.compare(file, jobs=1).answer.sentences[0].en
 
-    found = [overload_of(facts, facts.timings) for facts in map(facts_of, (alone | {"seed": 1}, alone | {"seed": 2}))]
+    found = [find_overload(facts, facts.timings) for facts in map(facts_of, (alone | {"seed": 1}, alone | {"seed": 2}))]
     assert first.index("cramped") < first.index(f"{sum(one.queued for one in found) / 2:.0f}") < first.index("roomy")

@@ -10,14 +10,14 @@ from drawn_stories import played
 from legal_properties import falsehoods_in
 
 import ipchain
-from ipchain.answers.compose import answer_of
+from ipchain.answers.compose import build_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.rights import legal_effect
 from ipchain.rights.legal_effect import LegalEffect
-from ipchain.scenario.checking.limits import _delays
-from ipchain.scenario.data.law_editions import EDITIONS, profiles_under
-from ipchain.scenario.data.offices import known_codes, load_profile, real_codes
-from ipchain.scenario.data.st3 import listed_offices
+from ipchain.scenario.checking.limits import _list_validator_delays
+from ipchain.scenario.data.law_editions import EDITIONS, load_profiles_under
+from ipchain.scenario.data.offices import list_offices_with_file, list_real_offices, load_profile
+from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.scenario.loader import load, parse
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
@@ -44,8 +44,8 @@ def read(offices):
 
 
 def test_every_listed_office_has_names_a_seat_and_no_law():
-    assert len(real_codes()) == 232
-    for code in listed_offices().keys() - known_codes().keys():
+    assert len(list_real_offices()) == 232
+    for code in load_st3_offices().keys() - list_offices_with_file().keys():
         office = load_profile(code)
         assert all((office.name, office.names["zh"], office.city, abs(office.latitude_udeg) < 90_000_000))
         assert not any((office.legal.is_known, office.legal.protection, office.legal.opposition, office.legal.facts))
@@ -53,7 +53,7 @@ def test_every_listed_office_has_names_a_seat_and_no_law():
 
 @pytest.mark.parametrize("law", EDITIONS)
 def test_acts_are_recorded_and_no_date_changes_the_right(law):
-    assert not profiles_under(law, ["KE"])["KE"].is_known
+    assert not load_profiles_under(law, ["KE"])["KE"].is_known
     result = played({**STORY, "law": law})
     run = RunFacts(result)
     right = run.law.rights["aurora"]
@@ -65,7 +65,7 @@ def test_acts_are_recorded_and_no_date_changes_the_right(law):
     assert {(row.has_effect, row.reason, row.grounds) for row in run.effects["sale"]} == {
         ("unknown", "law-unknown", ())
     }
-    assert "(law unknown)" in answer_of(run).law.en
+    assert "(law unknown)" in build_answer(run).law.en
     assert list(falsehoods_in(result, Counter())) == []
 
 
@@ -101,7 +101,7 @@ def test_a_written_place_sets_the_delay_and_is_stored(tmp_path):
     assert stored.offices == here.offices
     assert [one.city for one in here.offices] == ["Mombasa", "Alicante", "0, 0", "Yaoundé"]
     file.write_text(file.read_text().replace("39.67", "139.67"))
-    assert list(_delays(load(str(file)))) != list(_delays(here))
+    assert list(_list_validator_delays(load(str(file)))) != list(_list_validator_delays(here))
 
 
 @pytest.mark.parametrize(
@@ -125,12 +125,12 @@ def test_an_office_can_be_written_by_its_name():
 
 def test_the_table_is_not_read_for_offices_with_files():
     with patch("ipchain.scenario.data.st3._rows", side_effect=AssertionError):
-        listed_offices.cache_clear()
+        load_st3_offices.cache_clear()
         assert read("{EM: {}, DE: {}, QM: {name: M, near: US}}")[0] is not None
 
 
 @pytest.mark.parametrize("law", ["2026-12", "2027-01"])
 def test_no_owner_in_law_is_named_under_an_unknown_law(law):
     result = played(STORY | {"law": law, "steps": STORY["steps"][:1], "ask": {"owner": "aurora"}})
-    (asked,) = answer_of(RunFacts(result)).questions
+    (asked,) = build_answer(RunFacts(result)).questions
     assert asked.value["aurora"]["in_law"] == {"KE": "unknown"}

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 import ipchain
-from ipchain.answers.standard_questions import same_steps
+from ipchain.answers.standard_questions import match_steps
 from ipchain.answers.what_changed import what_changed
 from ipchain.api.result import reading_of
 from ipchain.errors import UsageError
@@ -182,7 +182,7 @@ def test_two_steps_that_change_places_are_each_compared_with_itself():
     ids=["another-buyer", "alike-steps", "named-later", "edited-under-its-id", "id-used-for-another-verb"],
 )
 def test_steps_are_the_same_by_their_written_id_or_by_what_they_do(old, new, same):
-    assert same_steps(story(*old).value.steps, story(*new).value.steps) == same
+    assert match_steps(story(*old).value.steps, story(*new).value.steps) == same
 
 
 def test_a_right_that_vanished_is_told_once_and_by_its_name():

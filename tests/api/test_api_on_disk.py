@@ -9,7 +9,7 @@ from shared_runs import SMALL, compared, small
 
 import ipchain
 from ipchain.errors import UsageError
-from ipchain.report.comparison.folder import file_comparison
+from ipchain.report.comparison.folder import save_comparison
 from ipchain.report.provenance import Invocation
 from ipchain.report.run_folder import DamagedRun
 
@@ -22,7 +22,7 @@ def filed(tmp_path_factory):
     ipchain.run(small(folder)).save(runs)
     ipchain.run(small(folder), seed=2).save(runs)
     c = compared(tmp_path_factory.mktemp("compared"))
-    file_comparison(c._made, runs, Invocation(("test",), datetime.now(UTC), 1), "ipchain run two")
+    save_comparison(c._made, runs, Invocation(("test",), datetime.now(UTC), 1), "ipchain run two")
     (runs / ".finished").mkdir()
     (runs / "notes").mkdir()
     (runs / "notes" / "todo.txt").write_text("look at seed 2", encoding="utf-8")

@@ -19,7 +19,7 @@ from ipchain.checkers.verdict import Finding
 from ipchain.errors import UsageError
 from ipchain.experiment import runner
 from ipchain.report.run_folder import read_run
-from ipchain.report.run_tables import run_tables
+from ipchain.report.run_tables import build_saved_run_tables
 from ipchain.scenario.sections.metric_words import METRICS
 
 NOT_TESTED = SMALL + "  - id: fast\n    limit: {metric: decision_time, stat: max, below: 1 s}\n"
@@ -289,7 +289,7 @@ def test_a_notebook_gets_the_page_as_it_is_in_a_frame_without_scripts(tmp_path):
 )
 def test_tables_are_those_that_export_writes_from_the_folder(split, name):
     r, folder = split
-    (written,) = [table for table in run_tables(read_run(folder)) if table.name == name]
+    (written,) = [table for table in build_saved_run_tables(read_run(folder)) if table.name == name]
 
     assert Table(written) == (export.table(r, name) if name == "rights" else getattr(r, name))
 

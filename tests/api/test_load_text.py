@@ -9,9 +9,9 @@ import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
 from ipchain.problems import ScenarioError
-from ipchain.scenario.files import shipped
+from ipchain.scenario.files import find_shipped_folder
 
-REGISTER = (shipped("scenarios") / "use-cases" / "office-joins.csv").read_bytes()
+REGISTER = (find_shipped_folder("scenarios") / "use-cases" / "office-joins.csv").read_bytes()
 TEXT = """\
 ipchain: 1
 title: Small

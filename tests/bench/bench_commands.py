@@ -47,13 +47,14 @@ def timed(module, name):
 
 timed(ipchain.cli.play, "run")
 timed(ipchain.experiment.runner, "measure")
-timed(ipchain.cli.play, "file_run")
+report = "write_run_folder" if hasattr(ipchain.cli.play, "write_run_folder") else "file_run"
+timed(ipchain.cli.play, report)
 code = main()
 with open("phases.json", "w") as file:
-    json.dump([spent["run"] - spent["measure"], spent["measure"], spent["file_run"]], file)
+    json.dump([spent["run"] - spent["measure"], spent["measure"], spent[report]], file)
 sys.exit(code)
 """
-"""The command, with the processor time of play, measure and report. It uses names that the release has too."""
+"""The command, with the processor time of run, measure and report. It also works with the release."""
 
 
 class Cost(NamedTuple):

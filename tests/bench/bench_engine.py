@@ -34,7 +34,6 @@ from pathlib import Path
 from types import FrameType
 
 import ipchain
-from ipchain.checkers.judge import checkers_for, overall, watcher
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
@@ -44,14 +43,26 @@ from ipchain.scenario.model import Scenario
 from ipchain.trace import BlockCommitted, Requested, Sent
 
 try:
-    from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
-    from ipchain.scenario_driver.distributions import exponential, normal
+    from ipchain.checkers.judge import build_checkers, build_listeners, combine_verdicts
+    from ipchain.experiment.generated_scenarios import (
+        build_filing_load,
+        build_uniform_network,
+        generate_office_codes,
+        generate_scenario,
+    )
+    from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table
     from ipchain.simulation.world import SimulatedWorld
-except ImportError:  # the release
-    from ipchain.experiment.synthetic import filings, office_codes, uniform_network
-    from ipchain.experiment.synthetic import synthetic as generated_scenario
-    from ipchain.staging.quantiles import exponential, normal
+except ImportError:  # the names of the release
+    from ipchain.experiment.synthetic import filings as build_filing_load
+    from ipchain.experiment.synthetic import office_codes as generate_office_codes
+    from ipchain.experiment.synthetic import synthetic as generate_scenario
+    from ipchain.experiment.synthetic import uniform_network as build_uniform_network
+    from ipchain.staging.quantiles import exponential as build_exponential_table
+    from ipchain.staging.quantiles import normal as build_normal_table
 
+    from ipchain.checkers.judge import checkers_for as build_checkers
+    from ipchain.checkers.judge import overall as combine_verdicts
+    from ipchain.checkers.judge import watcher as build_listeners
     from ipchain.simulation.world import World as SimulatedWorld
 
 try:  # each side judges as its `run` does: after the run, or while it goes on
@@ -94,17 +105,17 @@ def consortium(
     model: str, members: int, decisions: int, per_second: int, *, seed: int = 1, ends_us: int | None = None
 ) -> Scenario:
     """So many offices deciding about so many filings one by one, delays N(250, 50) ms, disk at no cost."""
-    offices = office_codes(members)
+    offices = generate_office_codes(members)
     rate = Fraction(per_second)
     until = int(decisions / rate * SECOND)
     settings = MODELS[model].settings(block_interval_us=0, block_size=1, first_leader=offices[0], **patient(model))
-    return generated_scenario(
+    return generate_scenario(
         settings,
         offices,
-        uniform_network(DELAY_US, jitter_us=SPREAD_US),
+        build_uniform_network(DELAY_US, jitter_us=SPREAD_US),
         seed=seed,
         duration_us=ends_us or until + 90 * SECOND + decisions * SEQUENTIAL_US,
-        load=(filings(rate, offices, 0, until),),
+        load=(build_filing_load(rate, offices, 0, until),),
     )
 
 
@@ -113,8 +124,8 @@ def simulate(scenario: Scenario) -> tuple[float, SimulatedWorld, bool]:
     checkers = []
 
     def watch(verifier):
-        checkers.extend(checkers_for(scenario, verifier))
-        return () if show_events else (watcher(checkers),)
+        checkers.extend(build_checkers(scenario, verifier))
+        return () if show_events else (build_listeners(checkers),)
 
     world = SimulatedWorld(scenario, watchers=watch, keep_messages=True)
     gc.collect()  # a round does not pay for the one before
@@ -126,7 +137,7 @@ def simulate(scenario: Scenario) -> tuple[float, SimulatedWorld, bool]:
     world.trace.digest()
     seconds = time.process_time() - started
     verdicts = [checker.verdict(scenario.duration_us) for checker in checkers]
-    return seconds, world, overall(verdicts) is Finding.HOLDS
+    return seconds, world, combine_verdicts(verdicts) is Finding.HOLDS
 
 
 def play_rounds(model: str, members: int, decisions: int, load_name: str) -> None:
@@ -208,8 +219,8 @@ def checkout(against: str) -> Iterator[Path]:
 
 def warm_up() -> None:
     """Tables that a process computes once: neither side pays for them."""
-    normal()
-    exponential()
+    build_normal_table()
+    build_exponential_table()
 
 
 def shares(model: str, members: int, decisions: int) -> None:

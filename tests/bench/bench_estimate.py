@@ -10,7 +10,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from ipchain.scenario.checking.estimate import Estimate, estimate, work_of
+from ipchain.scenario.checking.estimate import Estimate, estimate_run_cost, estimate_work
 from ipchain.scenario.loader import load
 
 MOST = 3
@@ -53,10 +53,10 @@ def main():
             file = Path(folder, "case.ipchain.yaml")
             file.write_text(f"ipchain: 1\ntitle: Estimate\n{keys}")
             scenario = load(file, allow_large=True)
-            real, guess = measured(file, Path(folder, "runs")), estimate(scenario)
+            real, guess = measured(file, Path(folder, "runs")), estimate_run_cost(scenario)
         print(f"| {name} | {real} | {guess} |", flush=True)
         if "--work" in sys.argv:
-            print([*real], [*map(round, work_of(scenario, scenario.duration_us))])
+            print([*real], [*map(round, estimate_work(scenario, scenario.duration_us))])
         worst = max(worst, *(max(one / other, other / one) for one, other in zip(real, guess, strict=True)))
     print(f"\nThe worst figure is off by a factor of {worst:.1f}.")
     sys.exit(worst > MOST)

@@ -16,9 +16,9 @@ from pathlib import Path
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.report.provenance import Stopwatch
-from ipchain.report.run_files import file_run
+from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.loader import load
 
@@ -94,10 +94,10 @@ def seconds(name, scenario):
     assert result.ok, result
     if name == "page":
         began = time.process_time()
-        page(collect_run_data(result), "en")
+        render_run_page(collect_run_data(result), "en")
     else:
         with tempfile.TemporaryDirectory() as runs:
-            file_run(result, Path(runs), Stopwatch().invocation(), keep_trace=True)
+            write_run_folder(result, Path(runs), Stopwatch().invocation(), keep_trace=True)
     return time.process_time() - began
 
 

@@ -12,14 +12,14 @@ import time
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
-from ipchain.scenario.data.offices import INVENTED_CODES, known_codes
+from ipchain.scenario.data.offices import INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.loader import parse
 
 LEDGERS, OFFICES, SECONDS = 5, 7, 60
 
 
 def scenario_of(ledgers, model):
-    codes = [*(code for code in known_codes() if code != "EP"), *INVENTED_CODES][: ledgers * OFFICES]
+    codes = [*(code for code in list_offices_with_file() if code != "EP"), *INVENTED_CODES][: ledgers * OFFICES]
     seats = [codes[first::ledgers] for first in range(ledgers)]
     lines = [
         "ipchain: 1",

@@ -23,7 +23,7 @@ from ipchain.consensus.catalogue import core_factory
 from ipchain.consensus.core import Commit, CoreContext, Observe
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import generated_scenario, uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network, generate_scenario
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
@@ -35,7 +35,7 @@ from ipchain.node.config import NodeConfig
 from ipchain.node.control_client import connect
 from ipchain.node.control_messages import Happened, unpacked
 from ipchain.node.host import AsyncOfficeHost, Submitted
-from ipchain.node.keys.confidential import ciphers_of_a_run
+from ipchain.node.keys.confidential import create_run_ciphers
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.record_writer import StoreWriter
@@ -46,7 +46,7 @@ from ipchain.office.office import Office
 from ipchain.random_streams import RandomStream
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register, encode_action
-from ipchain.scenario_driver.office_setup import config_at_start, office_configs, signers_and_verifier
+from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier, build_start_config
 from ipchain.trace import EntryExecuted
 
 NETWORK = "bench"
@@ -81,10 +81,10 @@ def settings_of(model, first, interval_us):
 def scenario_of(model, size, interval_us):
     """So many invented offices that never end by themselves."""
     offices = OFFICES[:size]
-    return generated_scenario(
+    return generate_scenario(
         settings_of(model, offices[0], interval_us),
         offices,
-        uniform_network(0),
+        build_uniform_network(0),
         seed=1,
         duration_us=3600 * SECOND,
         name="bench",
@@ -123,7 +123,7 @@ class NullWriter:
 def hands(scenario, *, signed):
     """Everybody's signer, and the verifier."""
     if signed:
-        return signers_and_verifier(scenario, "ed25519")
+        return build_signers_and_verifier(scenario, "ed25519")
     return {office.code: Unsigned(office.code) for office in scenario.offices}, Unsigned()
 
 
@@ -297,7 +297,7 @@ def in_one_process(model, size, *, bare=False, durable=False, signed=False):
     """So many offices, each with the host of a real one."""
     scenario = scenario_of(model, size, MEMORY_INTERVAL_US)
     signers, verifier = hands(scenario, signed=signed)
-    furnished = office_configs(scenario, signers, verifier, None)
+    furnished = build_office_configs(scenario, signers, verifier, None)
     first = scenario.offices[0].code
     with ExitStack() as ends:
         folder = Path(ends.enter_context(tempfile.TemporaryDirectory(prefix="bench-offices-")))
@@ -314,7 +314,7 @@ def in_one_process(model, size, *, bare=False, durable=False, signed=False):
         async def begin():
             clock = RunClock.starting_now()
             for code in furnished:
-                office = BareOffice(code, scenario) if bare else Office(config_at_start(furnished[code], 1, 1, ()))
+                office = BareOffice(code, scenario) if bare else Office(build_start_config(furnished[code], 1, 1, ()))
                 writer = ends.enter_context(_store(folder / code, code)) if durable else NullWriter()
                 port = DirectPort(code, hosts)
                 says = leave if code == first else _unheard
@@ -455,7 +455,7 @@ def over_broker(model, size, *, durable=True, signed=True):
         folder = Path(ends.enter_context(tempfile.TemporaryDirectory(prefix="bench-offices-")))
         broker = ends.enter_context(running_broker(folder / "broker", NETWORK, members.offices))
         pids = {}
-        ciphers = ciphers_of_a_run(NETWORK, members.offices)
+        ciphers = create_run_ciphers(NETWORK, members.offices)
 
         def end():
             for pid in pids.values():

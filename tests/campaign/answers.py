@@ -20,37 +20,37 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 from answer_oracle import falsehoods
 
 from ipchain.adversary.catalogue import is_possible_under
-from ipchain.answers.compose import answer_of
+from ipchain.answers.compose import build_answer
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.plan import seeds_of
+from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
-from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.questions import short_reply
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.questions import build_short_reply
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import examine, load
 from ipchain.scenario.sections.faults import Byzantine, Fault
 from ipchain.search.fuzz.overlay import with_random_faults
-from ipchain.search.fuzz.schedule import drawn
+from ipchain.search.fuzz.schedule import draw_schedule
 
 
 def shipped():
-    for name, _ in shipped_scenarios():
+    for name, _ in list_shipped_scenarios():
         scenario = load(name)
         yield scenario.name, scenario
 
 
 def print_comparison(scenario, language):
-    made = compare(scenario, seeds=(1, 2), where=WorkerPool(1, None), reader=short_reply)
-    print(f"{scenario.name}: {scenario.title}\n  {comparison_summary(made).answer.text(language)}")
+    made = compare(scenario, seeds=(1, 2), where=WorkerPool(1, None), reader=build_short_reply)
+    print(f"{scenario.name}: {scenario.title}\n  {summarize_comparison(made).answer.text(language)}")
     print("  from: the checks and figures of every cell, seeds 1 and 2", flush=True)
 
 
 def varied(seeds):
     for seed in seeds:
-        for number, (name, _) in enumerate(shipped_scenarios()):
+        for number, (name, _) in enumerate(list_shipped_scenarios()):
             model = list(MODELS)[(number + seed) % len(MODELS)]
             scenario, _ = examine(name, overrides=(f"consensus.model={model}",))
             if scenario is not None and scenario.compare is None:
@@ -63,7 +63,7 @@ def varied(seeds):
 def drawn_schedules(seeds):
     for seed in seeds:
         for model in MODELS:
-            scenario = drawn(model, seed)
+            scenario = draw_schedule(model, seed)
             yield f"{model} {seed}", scenario
             if MODELS[model].trust != "may lie" and is_possible_under("equivocate", model):
                 # More liars than the model tolerates, so that some registers split.
@@ -74,8 +74,8 @@ def drawn_schedules(seeds):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--drawn", type=seeds_of, metavar="SEEDS")
-    parser.add_argument("--varied", type=seeds_of, metavar="SEEDS")
+    parser.add_argument("--drawn", type=parse_seeds, metavar="SEEDS")
+    parser.add_argument("--varied", type=parse_seeds, metavar="SEEDS")
     parser.add_argument("--lang", default="en")
     parser.add_argument("--print", action="store_true", help="print the true answers of --drawn and --varied too")
     asked = parser.parse_args()
@@ -88,8 +88,8 @@ def main():
             print_comparison(scenario, asked.lang)
             continue
         result = run(scenario, measured=False)
-        answer = answer_of(RunFacts(result))
-        judged = [(part, answer_of(RunFacts(part))) for part in result.parts.values()] or [(result, answer)]
+        answer = build_answer(RunFacts(result))
+        judged = [(part, build_answer(RunFacts(part))) for part in result.parts.values()] or [(result, answer)]
         wrong = [falsehood for part, one in judged for falsehood in falsehoods(part, one)]
         topics[answer.topic] += 1
         false += bool(wrong)

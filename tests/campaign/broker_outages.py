@@ -30,12 +30,12 @@ if __name__ == "__main__" and "--isolated" not in sys.argv:
 import ipchain.cli.node  # noqa: F401 - once, before the forks
 from ipchain.cli.app import main as command
 from ipchain.identity.secret import Secret
-from ipchain.node.broker.plan import Plan
+from ipchain.node.broker.plan import BrokerPlan
 from ipchain.node.broker.program import Make, find_program
 from ipchain.node.broker.server import RunningBroker, issue_credentials
 from ipchain.node.control_client import connect
-from ipchain.node.keys import consortium_of, make_keys, write_consortium
-from ipchain.node.keys.key_file import LEAST
+from ipchain.node.keys import build_consortium, make_keys, write_consortium
+from ipchain.node.keys.key_file import MIN_COST
 from ipchain.rights.actions import Register
 from ipchain.scenario.loader import load
 
@@ -112,9 +112,9 @@ def play(rounds, longest_outage_s):
     shell(f"{RESOLVE}; mount --bind hosts /etc/hosts; ip link set lo up; {ASSIGN}")
     shell("printf 'passwd: files\\nhosts: files\\n' > nsswitch; mount --bind nsswitch /etc/nsswitch.conf")
     secret = Secret(PASSPHRASE.encode())
-    members = {one: make_keys(home(one) / "keys", "pacific", one, secret, LEAST).keys for one in OFFICES}
-    write_consortium(Path("consortium.yaml"), consortium_of("pacific", load("cable-cut"), members))
-    plan = Plan("pacific", OFFICES, ADDRESS)
+    members = {one: make_keys(home(one) / "keys", "pacific", one, secret, MIN_COST).keys for one in OFFICES}
+    write_consortium(Path("consortium.yaml"), build_consortium("pacific", load("cable-cut"), members))
+    plan = BrokerPlan("pacific", OFFICES, ADDRESS)
     issue_credentials(Path("network"), plan, NAME)
     broker, acknowledged = RunningBroker(find_program(Make.MOSQUITTO), plan, Path("network"), PORT), []
     for number in range(rounds):

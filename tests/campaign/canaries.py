@@ -32,8 +32,8 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
-from ipchain.node.keys import consortium_of, make_keys, write_consortium
-from ipchain.node.keys.key_file import LEAST
+from ipchain.node.keys import build_consortium, make_keys, write_consortium
+from ipchain.node.keys.key_file import MIN_COST
 from ipchain.node.keys.key_store import open_key
 from ipchain.office.confidential_request import confidential_request
 from ipchain.office.queries import ContentsQuery, RightQuery
@@ -131,9 +131,9 @@ class Offices:
         cards = {}
         for office, words in self.passphrases.items():
             cards[office] = make_keys(
-                self.folder / "keys" / office, NETWORK, office, Secret(words.encode()), LEAST
+                self.folder / "keys" / office, NETWORK, office, Secret(words.encode()), MIN_COST
             ).keys
-        write_consortium(self.folder / "consortium.yaml", consortium_of(NETWORK, scenario, cards))
+        write_consortium(self.folder / "consortium.yaml", build_consortium(NETWORK, scenario, cards))
 
     def secrets(self):
         """Every secret key and passphrase, by name."""

@@ -16,28 +16,28 @@ import sys
 import tempfile
 from pathlib import Path
 
-from ipchain.answers.causes import causes_of
+from ipchain.answers.causes import find_all_causes
 from ipchain.answers.replies import reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.search.shrinking.plain_data import file_of, text_of
+from ipchain.search.shrinking.plain_data import format_scenario_data, parse_scenario_data
 from ipchain.sentences.catalogue import LANGUAGES
 
-FILES = {name.rpartition("/")[2]: Path(str(file)) for name, file in shipped_scenarios()}
+FILES = {name.rpartition("/")[2]: Path(str(file)) for name, file in list_shipped_scenarios()}
 WAIT = re.compile(r"\d[\d.]* ?(ms|min|s|h|毫秒|分钟|分|秒|小时)(?![a-z])")
 
 
 def judged(path, *, searches=False):
     """Each line of a file's run, with what is wrong with it; empty if it is true."""
     scenario = load(path)
-    if scenario.compare or not (searches or any(one.but_for for one in questions_of(scenario))):
+    if scenario.compare or not (searches or any(one.but_for for one in list_questions(scenario))):
         return []
     facts, played = RunFacts(run(scenario)), {}
     lines = []
-    for question, causes in zip(questions_of(scenario), causes_of(facts, searches=searches), strict=True):
+    for question, causes in zip(list_questions(scenario), find_all_causes(facts, searches=searches), strict=True):
         for cause in causes:
             if cause.change not in played:
                 played[cause.change] = RunFacts(run(own_file(path, scenario, cause.change)))
@@ -68,7 +68,7 @@ def words(text):
 
 def own_file(path, scenario, change):
     """The changed file, loaded from a copy of its folder. A setting is given as `--set`."""
-    file = file_of(path.read_text(encoding="utf-8"))
+    file = parse_scenario_data(path.read_text(encoding="utf-8"))
     file = {key: value for key, value in file.items() if key not in {"ask", "answers", "expect"}}
     for section, loaded in (("steps", scenario.steps), ("faults", scenario.faults)):
         for entry, one in zip([one for one in file.get(section, ()) if "chaos" not in one], loaded, strict=True):
@@ -89,7 +89,7 @@ def own_file(path, scenario, change):
             take_away(file, entries[one])
     with tempfile.TemporaryDirectory() as folder:
         copy = Path(shutil.copytree(path.parent, Path(folder) / "beside")) / path.name
-        copy.write_text(text_of({key: one for key, one in file.items() if one != []}), encoding="utf-8")
+        copy.write_text(format_scenario_data({key: one for key, one in file.items() if one != []}), encoding="utf-8")
         return load(copy, overrides=overrides)
 
 

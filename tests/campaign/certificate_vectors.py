@@ -21,11 +21,11 @@ from damaged_certificates import ENTRY, VECTORS, Copy
 from msgpack import packb, unpackb
 from msgspec.structs import replace
 
-from ipchain.experiment.certificates import certificates_of
+from ipchain.experiment.certificates import export_certificates
 from ipchain.identity.purposes import KeyRole
-from ipchain.interop.certificate_file import Extract, certificate_text
-from ipchain.interop.consortium_keys import keys_text
-from ipchain.node.keys.consortium import consortium_in
+from ipchain.interop.certificate_file import Extract, format_certificate
+from ipchain.interop.consortium_keys import format_keys_file
+from ipchain.node.keys.consortium import parse_consortium
 from ipchain.report.verification import verify_certificate
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario_driver import known_keys, office_keys
@@ -78,19 +78,19 @@ def story(*arguments, **options):
 
 @contextmanager
 def renamed_network():
-    original = office_keys.simulated_network
+    original = office_keys.format_simulated_network
     with ExitStack() as stack:
         stack.enter_context(patch.object(known_keys, "SIMULATED", NETWORK))
         for module in list(sys.modules.values()):
-            if vars(module).get("simulated_network") is original:
-                stack.enter_context(patch.object(module, "simulated_network", lambda _: NETWORK))
+            if vars(module).get("format_simulated_network") is original:
+                stack.enter_context(patch.object(module, "format_simulated_network", lambda _: NETWORK))
         yield
 
 
 def issued(scenario, right="", office=""):
     """The certificates by step or right, each with its keys."""
     with renamed_network():
-        return {one.name: (one.file, one.keys) for one in certificates_of(scenario, right, office)}
+        return {one.name: (one.file, one.keys) for one in export_certificates(scenario, right, office)}
 
 
 def only(scenario, right="", office=""):
@@ -156,13 +156,13 @@ def of_key_changes():
     def after(*later, more="", **options):
         scenario = story("pbft, checkpoint_interval: 4", [*steps, *later], more, seconds=30, **options)
         with renamed_network():
-            (early,), (late,) = certificates_of(scenario), certificates_of(scenario, "mark")
+            (early,), (late,) = export_certificates(scenario), export_certificates(scenario, "mark")
         # The certificate of the step, as if every validator had vouched for it then.
         file, block = early.file, early.file.certificate.header.digest
-        copy = Copy(certificate_text(file))
+        copy = Copy(format_certificate(file))
         assert late.file.certificate.header.digest == block
         copy.certificate[-1] = [[office, b""] for office in sorted(early.keys.members[0].weights)]
-        copy.sign_vouchers(lambda office, _: office_keys.secret_of(scenario, office, KeyRole.EVENT).expose())
+        copy.sign_vouchers(lambda office, _: office_keys.derive_secret_key(scenario, office, KeyRole.EVENT).expose())
         vouchers = tuple(map(tuple, copy.certificate[-1]))
         return replace(file, certificate=replace(file.certificate, vouchers=vouchers)), late.file, early.keys
 
@@ -212,7 +212,8 @@ faults:
 
 def of_runs():
     (_, taken) = sorted(
-        certificates_of(load("two-exclusive-licences"), "firn"), key=lambda one: one.file.certificate.entry.content.kind
+        export_certificates(load("two-exclusive-licences"), "firn"),
+        key=lambda one: one.file.certificate.entry.content.kind,
     )
     yield f"a run: '{taken.file.certificate.entry.content.kind}' of a link", taken.file, taken.keys, DEMONSTRATION
 
@@ -231,8 +232,8 @@ def of_release(release):
         text, file = (
             samples.extractfile(one).read() for one in ("certificates/JP-mark.certificate.txt", "pbft/consortium.yaml")
         )
-    consortium = consortium_in(file, "the sample")
-    keys = keys_text(known_keys.keys_at_start(consortium.history, consortium.scenario))
+    consortium = parse_consortium(file, "the sample")
+    keys = format_keys_file(known_keys.export_initial_keys(consortium.history, consortium.scenario))
     yield "release 0.2.0: running offices", text, keys, GENUINE
 
 
@@ -324,14 +325,19 @@ def secret_keys(public_keys):
     scenario = story("raft", [filing("mark")])
     offices = {one["office"] for one in public_keys}
     places = [(office, role, number) for office in sorted(offices) for role in KeyRole for number in range(3)]
-    known = {office_keys.public_half(scenario, *one).hex(): office_keys.secret_of(scenario, *one) for one in places}
+    known = {
+        office_keys.derive_public_key(scenario, *one).hex(): office_keys.derive_secret_key(scenario, *one)
+        for one in places
+    }
     return {one["key"]: known[one["key"]].expose().hex() for one in public_keys if one["key"] in known}
 
 
 def main(release):
     cases = {}
     for make in (of_models, of_acts, of_decisions, of_key_changes, of_refoundings, of_runs):
-        cases |= {name: (certificate_text(file), keys_text(keys), answer) for name, file, keys, answer in make()}
+        cases |= {
+            name: (format_certificate(file), format_keys_file(keys), answer) for name, file, keys, answer in make()
+        }
     cases |= {name: rest for name, *rest in of_release(release)}
     secrets = secret_keys([one for _, keys, _ in cases.values() for one in json.loads(keys)["keys"]])
     cases["act: correction"] = with_corrected_words(*cases["act: correction"][:2], secrets)

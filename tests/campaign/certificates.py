@@ -17,13 +17,13 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
 from certified_at_offices import play
 
 from ipchain.errors import UsageError
-from ipchain.experiment.certificates import certificates_of
-from ipchain.interop.certificate_file import certificate_text
-from ipchain.interop.consortium_keys import keys_text
+from ipchain.experiment.certificates import export_certificates
+from ipchain.interop.certificate_file import format_certificate
+from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.node.keys import read_consortium
 from ipchain.report.verification import verify_certificate
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.known_keys import keys_at_start
+from ipchain.scenario_driver.known_keys import export_initial_keys
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 SCENARIOS = Path(__file__).parents[2] / "scenarios"
@@ -33,7 +33,7 @@ def misses_at_offices(model):
     with TemporaryDirectory() as folder:
         text, _ = play(Path(folder), model)
         consortium = read_consortium(Path(folder) / "consortium.yaml")
-    keys = keys_text(keys_at_start(consortium.history, consortium.scenario))
+    keys = format_keys_file(export_initial_keys(consortium.history, consortium.scenario))
     assert verify_certificate(text, keys).is_proof
     changed = [text[:at] + bytes([text[at] ^ bit]) + text[at + 1 :] for at in range(len(text)) for bit in (1, 4)]
     passed = sum(not verify_certificate(one, keys).reason for one in changed)
@@ -48,12 +48,12 @@ def misses_in_scenarios(count):
         scenario = load(path)
         rights = [step.right for step in scenario.steps if getattr(step.act, "right", "")]
         try:
-            taken = certificates_of(scenario, rights[-1]) if rights else []
+            taken = export_certificates(scenario, rights[-1]) if rights else []
         except UsageError as error:
             taken = []
             print(f"{scenario.name}: {error}")
         for one in taken:
-            found = verify_certificate(certificate_text(one.file), keys_text(one.keys))
+            found = verify_certificate(format_certificate(one.file), format_keys_file(one.keys))
             answers[found.verdict] += 1
             if found.reason:
                 print(f"{scenario.name}: {found.text('en').splitlines()[0]}")

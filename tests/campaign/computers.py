@@ -25,12 +25,12 @@ from signed_votes import SignedVotes
 from ipchain.cli import node_run
 from ipchain.errors import ComputerError
 from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.node.broker.address import broker_address
+from ipchain.node.broker.address import parse_broker_address
 from ipchain.node.clock import RunClock
 from ipchain.node.config import NodeConfig
-from ipchain.node.first_store import give_store
+from ipchain.node.first_store import create_first_store
 from ipchain.node.keys import open_cipher, open_signer
-from ipchain.node.keys.event_keys import event_keys
+from ipchain.node.keys.event_keys import load_event_keys
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.start import run_node
@@ -103,12 +103,12 @@ class VirtualProcess:
         signer = open_signer(keys, file, me, None, test_keys=True)
         config = NodeConfig(
             file.wire(), file.scenario, signer, file.verifier(), home / "data",
-            BrokerLogin(broker_address("mqtt://127.0.0.1:1")), open_cipher(keys, file, me, None, test_keys=True),
-            keys=event_keys(keys, file, me, signer, None, test_keys=True), store_height=file.store_height(me),
+            BrokerLogin(parse_broker_address("mqtt://127.0.0.1:1")), open_cipher(keys, file, me, None, test_keys=True),
+            keys=load_event_keys(keys, file, me, signer, None, test_keys=True), store_height=file.store_height(me),
         )  # fmt: skip
         identity = StoreIdentity(file.network, me, file.store_key(me))
         if new:
-            give_store(keys, config.folder, identity)
+            create_first_store(keys, config.folder, identity)
         with (home / "log").open("a", buffering=1) as log:
             await run_node(config, identity, Log(me, log.write), self._opened)
 
@@ -256,7 +256,7 @@ def virtual_time(seed):
         "ipchain.node.instances.randombytes": random.randbytes,
         "ipchain.node.keys.key_store.randombytes": random.randbytes,
         "ipchain.node.mqtt.port.Random": lambda: random,
-        "ipchain.node.mqtt.port.client_of": client_of,
+        "ipchain.node.mqtt.port.create_mqtt_client": client_of,
         "ipchain.node.mqtt.port.probe": lambda *_: 0,
         "ipchain.node.start._probe_broker": no_probe,
         "ipchain.node.start.ThreadPoolExecutor": _Inline,

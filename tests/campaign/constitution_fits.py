@@ -14,7 +14,7 @@ from dataclasses import replace
 from fractions import Fraction
 from itertools import combinations
 
-from ipchain.experiment.generated_scenarios import office_codes
+from ipchain.experiment.generated_scenarios import generate_office_codes
 from ipchain.experiment.runner import run
 from ipchain.governance.constitution import (
     Constitution,
@@ -23,12 +23,12 @@ from ipchain.governance.constitution import (
     RotatingChair,
     TwoChamber,
     Weighted,
-    electorates_over_turns,
+    list_electorates_by_turn,
 )
-from ipchain.governance.electorate import Chamber, Rule, one_each, votes
+from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import GovernanceError
-from ipchain.governance.fit import TESTS, fit_of, smallest_change
-from ipchain.governance.tally import outcome_of
+from ipchain.governance.fit import FOLLOWING_TESTS, compute_fit, find_remedies
+from ipchain.governance.tally import decide_outcome
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.loader import parse
@@ -38,7 +38,7 @@ KIND = "suspend-office"
 
 def constitution(chance, most=10):
     """Any of the five models, with vetoes, offices without a vote, and a rule of its own for the kind."""
-    members = tuple(office_codes(chance.between(1, most)))
+    members = tuple(generate_office_codes(chance.between(1, most)))
 
     def weights():
         among = members if chance.happens(3, 4) else chance.sample(members, chance.between(1, len(members)))
@@ -54,7 +54,9 @@ def constitution(chance, most=10):
 
     def chamber(name):
         return Chamber(
-            name, weights() if chance.happens(2, 3) else one_each(members), chance.choose((None, None, quota()))
+            name,
+            weights() if chance.happens(2, 3) else assign_one_vote_each(members),
+            chance.choose((None, None, quota())),
         )
 
     models = (
@@ -75,11 +77,11 @@ def constitution(chance, most=10):
 
 def winning(sender):
     """Every coalition that the tally adopts, from the smallest up."""
-    for electorate in electorates_over_turns(sender, KIND):
+    for electorate in list_electorates_by_turn(sender, KIND):
         voters = electorate.entitled
         for size in range(1, len(voters) + 1):
             for yes in combinations(voters, size):
-                if outcome_of(electorate, {one: "yes" if one in yes else "no" for one in voters}) == "adopted":
+                if decide_outcome(electorate, {one: "yes" if one in yes else "no" for one in voters}) == "adopted":
                     yield yes
 
 
@@ -99,21 +101,21 @@ def fault_of_pair(seed):
     sender, receiver, test = (
         constitution(chance),
         constitution(chance),
-        chance.choose(("own-quota",) * 6 + tuple(TESTS)),
+        chance.choose(("own-quota",) * 6 + tuple(FOLLOWING_TESTS)),
     )
 
     def is_whole(first, second):
         return all(is_followed(yes, first, second, test) for yes in winning(first))
 
-    every, fit = list(winning(sender)), fit_of(sender, receiver, KIND, test)
+    every, fit = list(winning(sender)), compute_fit(sender, receiver, KIND, test)
     counted = (len(every), sum(is_followed(yes, sender, receiver, test) for yes in every), min(map(len, every)))
     if (fit.winning, fit.followed, fit.fewest) != counted:
         return f"{fit}, counted {counted}", False
-    remedies = smallest_change(sender, receiver, KIND, test)
+    remedies = find_remedies(sender, receiver, KIND, test)
     if remedies is None or fit.share == 1:
         return "" if remedies is None and fit.share == 1 else f"{fit} with {remedies}", True
     totals = {
-        chamber.total for one in electorates_over_turns(sender, KIND) for chamber in one.chambers if not chamber.quota
+        chamber.total for one in list_electorates_by_turn(sender, KIND) for chamber in one.chambers if not chamber.quota
     }
     higher = sorted({Fraction(part, total) for total in totals for part in range(1, total + 1)})
     lower = [Fraction(part, len(sender.members)) for part in range(len(sender.members), 0, -1)]
@@ -127,7 +129,9 @@ def large(model, members=200):
     """A sender with weights from 1 to 100, and a receiver that asks for three quarters of the offices."""
     codes, chance = tuple(f"Q{number:03}" for number in range(members)), RandomStream(1, "large")
     weights = votes({office: chance.between(1, 100) for office in codes})
-    chambers = TwoChamber(Chamber("offices", one_each(codes), Fraction(55, 100)), Chamber("weights", weights))
+    chambers = TwoChamber(
+        Chamber("offices", assign_one_vote_each(codes), Fraction(55, 100)), Chamber("weights", weights)
+    )
     sender = Constitution(codes, Weighted(weights) if model == "weighted" else chambers)
     return sender, Constitution(codes[:4], default=Rule(Fraction(2, 3)))
 
@@ -214,7 +218,7 @@ def main():
     )
     for model in ("weighted", "two-chamber"):
         pair, began = large(model), time.process_time()
-        fit, remedies = fit_of(*pair, KIND), smallest_change(*pair, KIND)
+        fit, remedies = compute_fit(*pair, KIND), find_remedies(*pair, KIND)
         took = time.process_time() - began
         print(f"200 members, {model}: fit {float(fit.share):.1%}, quota {remedies.raised}, {took:.2f} processor s")
     played = [(seed, holds(text)) for seed in range(1, asked.motions + 1) for text in motions(seed)]

@@ -15,8 +15,15 @@ from concurrent.futures import ProcessPoolExecutor
 from fractions import Fraction
 from multiprocessing import get_context
 
-from ipchain.metrics.binomial import Count, bounds
-from ipchain.metrics.bootstrap import CONFIDENCE, MEAN, bca_levels, cut, plain_levels, resampled
+from ipchain.metrics.binomial import Count, compute_bounds
+from ipchain.metrics.bootstrap import (
+    CONFIDENCE,
+    MEAN,
+    compute_bca_levels,
+    compute_percentile_levels,
+    score_resamples,
+    select_interval_scores,
+)
 from ipchain.metrics.statistics import Why
 from ipchain.portable_math import normal_quantile
 from ipchain.random_streams import RandomStream
@@ -48,13 +55,13 @@ def covered(task):
     counts = dict.fromkeys(WAYS, 0)
     for trial in range(first, last):
         values = [table[word] for word in RandomStream(trial, f"coverage:{shape}:{runs}").take16(runs)]
-        scores = resampled(values, RandomStream(trial, f"draws:{shape}:{runs}"), MEAN, draws)
+        scores = score_resamples(values, RandomStream(trial, f"draws:{shape}:{runs}"), MEAN, draws)
         for method, widened in WAYS:
-            plain = plain_levels(CONFIDENCE, runs if widened else None)
-            levels = plain if method == "percentile" else bca_levels(values, scores, MEAN, plain)
+            plain = compute_percentile_levels(CONFIDENCE, runs if widened else None)
+            levels = plain if method == "percentile" else compute_bca_levels(values, scores, MEAN, plain)
             if isinstance(levels, Why):
                 continue
-            low, high = cut(scores, levels)
+            low, high = select_interval_scores(scores, levels)
             counts[method, widened] += low <= truth <= high
     return counts
 
@@ -84,7 +91,7 @@ def main():
         begun = time.monotonic()
         counts = campaign(shape, chosen.runs, chosen.trials, chosen.draws, chosen.jobs)
         shares = {way: Fraction(count, chosen.trials) for way, count in counts.items()}
-        usual = bounds(Count(counts["BCa", True], chosen.trials), "both")
+        usual = compute_bounds(Count(counts["BCa", True], chosen.trials), "both")
         told = "".join(f"{100 * float(shares[way]):>20.2f} %" for way in WAYS)
         print(
             f"{shape:<12}{told}   {100 * float(usual.low):.1f} to {100 * float(usual.high):.1f} %"

@@ -18,16 +18,16 @@ from registry import ALL, BY_ID  # noqa: E402 - found by the line above
 
 from ipchain.cli.deadline import Deadline  # noqa: E402
 from ipchain.consensus.catalogue import MODELS  # noqa: E402
-from ipchain.diagram.rows import MOST_LINES  # noqa: E402
+from ipchain.diagram.rows import MAX_LINES  # noqa: E402
 from ipchain.errors import InvariantViolation  # noqa: E402
 from ipchain.experiment.comparisons.workers import WorkerPool  # noqa: E402
-from ipchain.experiment.explanation import explanation  # noqa: E402
+from ipchain.experiment.explanation import explain_violation  # noqa: E402
 from ipchain.experiment.runner import run, run_through  # noqa: E402
 from ipchain.names import SECOND  # noqa: E402
 from ipchain.report.data.run import collect_run_data  # noqa: E402
-from ipchain.report.page.render import page  # noqa: E402
+from ipchain.report.page.render import render_run_page  # noqa: E402
 from ipchain.scenario.loader import parse  # noqa: E402
-from ipchain.search.fuzz.schedule import drawn  # noqa: E402
+from ipchain.search.fuzz.schedule import draw_schedule  # noqa: E402
 from ipchain.search.shrinking.shrink import shrink  # noqa: E402
 
 
@@ -35,10 +35,10 @@ def first_explained(mutant, schedules):
     """The first schedule with a diagram, and that diagram."""
     for seed in range(schedules):
         try:
-            result = run_through(drawn(mutant.models[0], seed), signatures="ideal")
+            result = run_through(draw_schedule(mutant.models[0], seed), signatures="ideal")
         except InvariantViolation:
             continue
-        if diagram := explanation(result):
+        if diagram := explain_violation(result):
             return result, diagram
     return None, None
 
@@ -57,17 +57,17 @@ def is_sound(name, asked):
                 ).body,
                 name,
             )[0]
-            diagram = explanation(result := run(scenario), diagram.check)
+            diagram = explain_violation(result := run(scenario), diagram.check)
         if asked.page:
             asked.page.mkdir(exist_ok=True)
             data = collect_run_data(run(result.scenario), diagram=diagram)
-            (asked.page / f"{name}.html").write_bytes(page(data, "en"))
+            (asked.page / f"{name}.html").write_bytes(render_run_page(data, "en"))
     print(f"{name}: {BY_ID[name].says}: {diagram.check}, {len(diagram.rows)} rows", flush=True)
     if asked.show or not diagram.rows:
         print(diagram, end="\n\n")
     has_events = any(verdict.evidence for verdict in result.verdicts if verdict.id == diagram.check)
     is_marked = any(row.tone == "violation" for row in diagram.rows) or "waited" in diagram.title.en or not has_events
-    return 0 < len(diagram.rows) <= MOST_LINES and is_marked
+    return 0 < len(diagram.rows) <= MAX_LINES and is_marked
 
 
 def main():

@@ -21,9 +21,9 @@ from unittest.mock import patch
 from drawn_quotas import against_quotas, drawn_votes
 
 import ipchain
-from ipchain.experiment.plan import seeds_of
-from ipchain.scenario.data.offices import known_codes
-from ipchain.scenario.files import shipped_needs
+from ipchain.experiment.plan import parse_seeds
+from ipchain.scenario.data.offices import list_offices_with_file
+from ipchain.scenario.files import list_shipped_needs
 from ipchain.scenario.needs import timers
 
 GOALS_S = {"six-offices": 15, "twelve-offices": 30, "madrid": 120}
@@ -33,7 +33,7 @@ SAFETY = {"same-ledger", "one-owner", "nothing-lost", "signed-by-its-office"}
 def drawn(seed, sizes=(1, 2, 3, 4, 4, 5, 5, 6, 7, 7, 8, 10)):
     """A needs file without contradictions."""
     chance = random.Random(seed)
-    codes = chance.sample(sorted(known_codes()), chance.choice(sizes) + 2)
+    codes = chance.sample(sorted(list_offices_with_file()), chance.choice(sizes) + 2)
     members, count = codes[2:], len(codes) - 2
     filings = {code: chance.choice((0, 500, 9_000, 80_000, 600_000)) + chance.randrange(3) * 701 for code in codes}
     values = {
@@ -136,7 +136,7 @@ def check_drawn(seeds, draw):
 
 
 def check_steady(seeds, names):
-    usual, is_steady = timers.default_timers, True
+    usual, is_steady = timers.collect_default_timers, True
     for name in names:
         choices = {}
         for seed, factor in (*((seed, 1) for seed in seeds), (seeds[0], Fraction(1, 2)), (seeds[0], 2)):
@@ -144,7 +144,7 @@ def check_steady(seeds, names):
             def scaled(model, factor=factor):
                 return {key: int(value * factor) for key, value in usual(model).items()}
 
-            with patch.object(timers, "default_timers", scaled):
+            with patch.object(timers, "collect_default_timers", scaled):
                 advice = ipchain.advise(name, seed=seed, jobs=1)
             choices[f"seed {seed}, timers x {factor}"] = (advice.register, advice.decisions)
         is_same = len(set(choices.values())) == 1
@@ -164,7 +164,7 @@ def processor_s(*command):
 
 def check_time(beside):
     is_quick = True
-    for name, file in shipped_needs():
+    for name, file in list_shipped_needs():
         if (goal_s := GOALS_S.get(name.rpartition("/")[2])) is None:
             continue
         with TemporaryDirectory() as folder:
@@ -178,8 +178,8 @@ def check_time(beside):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("what", choices=("drawn", "quotas", "steady", "time"))
-    parser.add_argument("--seeds", type=seeds_of, default=(1,))
-    parser.add_argument("--only", nargs="+", default=[name for name, _ in shipped_needs()])
+    parser.add_argument("--seeds", type=parse_seeds, default=(1,))
+    parser.add_argument("--only", nargs="+", default=[name for name, _ in list_shipped_needs()])
     parser.add_argument("--beside", type=Path)
     asked = parser.parse_args()
     if asked.what == "time":

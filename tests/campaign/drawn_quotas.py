@@ -10,7 +10,7 @@ from functools import cache
 from itertools import product
 from math import comb, exp, factorial, sqrt
 
-from ipchain.scenario.data.offices import known_codes
+from ipchain.scenario.data.offices import list_offices_with_file
 
 COUNTED = ("fewest_to_block", "least_power", "filings_behind")
 TENTH = 0.1
@@ -22,7 +22,7 @@ def drawn_votes(seed, sizes=range(3, 13)):
     """A needs file that asks only for a voting rule, and often for one that the usual rules miss."""
     chance = random.Random(seed)
     count = chance.choice(sizes)
-    codes, spread = chance.sample(sorted(known_codes()), count), chance.choice((0.5, 1.5, 3))
+    codes, spread = chance.sample(sorted(list_offices_with_file()), count), chance.choice((0.5, 1.5, 3))
     values = {
         "fewest_to_block": chance.randint(2, min(4, count // 2 + 1)),
         "least_power": f"{chance.randint(1, 100 // count)} %",

@@ -14,13 +14,13 @@ from collections import Counter
 from itertools import combinations
 from unittest import mock
 
-from ipchain.answers.compose import draft_of
+from ipchain.answers.compose import build_draft
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run_through
-from ipchain.office.history import blocks_of
-from ipchain.search.fuzz.settings import drawn_emergency
+from ipchain.office.history import list_block_records
+from ipchain.search.fuzz.settings import draw_emergency_schedule
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.refounding import Refoundings
 from ipchain.simulation.world import SimulatedWorld
@@ -37,7 +37,10 @@ class Oracle:
     def chains(self, hosts):
         # An office in quarantine keeps in memory what it has fetched.
         return {
-            code: [block.header for block in (host.office.decisions.chain if host.office else blocks_of(host.records))]
+            code: [
+                block.header
+                for block in (host.office.decisions.chain if host.office else list_block_records(host.records))
+            ]
             for code, host in hosts.items()
         }
 
@@ -52,7 +55,7 @@ class Oracle:
             is_new = all(host.ledger != ledger for host in hosts.values())
             if is_new:
                 self.behind = {code for code, host in hosts.items() if host.office is None}
-                old = {code: blocks_of(host.records) for code, host in hosts.items()}
+                old = {code: list_block_records(host.records) for code, host in hosts.items()}
             honest(refoundings, now, offices, ledger)
             if is_new:
                 self.before.append((ledger, hosts[offices[0]].inherited, old))
@@ -64,7 +67,7 @@ class Oracle:
         """The filings in blocks that followed the last one kept, and that no chain of the new ledger has."""
         found = set()
         for _, inherited, old in self.before:
-            *kept, first = blocks_of(inherited)
+            *kept, first = list_block_records(inherited)
             same = [chain for chain in old.values() if _headers(chain[: len(kept)]) == _headers(kept)]
             new = [chain for chain in result.ledgers.values() if first.header in _headers(chain)]
             found |= _filings(chain[len(kept) :] for chain in same) - _filings(new)
@@ -97,11 +100,11 @@ def judged(model, seed):
         mock.patch.object(OfficeHost, "start", at_start),
         mock.patch.object(SimulatedWorld, "end", at_end),
     ):
-        result = run_through(drawn_emergency(model, seed), signatures="ideal")
+        result = run_through(draw_emergency_schedule(model, seed), signatures="ideal")
     run = RunFacts(result)
     broken = {one.id: one for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
     wrong = [f"{one.id}: {one.observed}" for one in broken.values() if one.severity == "must"]
-    said = {"the answer": draft_of(run).register == "split", "same-ledger": "same-ledger" in broken}
+    said = {"the answer": build_draft(run).register == "split", "same-ledger": "same-ledger" in broken}
     wrong += [
         f"{who} says split={told}, the chains the opposite" for who, told in said.items() if told != oracle.is_split
     ]

@@ -14,10 +14,10 @@ from itertools import product
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import examine, load
 
-STORIES = tuple(name for name, file in shipped_scenarios() if b"\ncompare:" not in file.read_bytes())
+STORIES = tuple(name for name, file in list_shipped_scenarios() if b"\ncompare:" not in file.read_bytes())
 """Found without loading the files: every worker of pytest imports this module."""
 
 _BYZANTINE = ("pbft", "hotstuff", "tendermint")

@@ -23,12 +23,12 @@ from ipchain.consensus.pbft import committee as pbft
 from ipchain.consensus.tendermint import proposer_rotation as tendermint
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
-from ipchain.experiment.validation.twins import sides, within
+from ipchain.experiment.validation.twins import build_partition_filter, list_partitions
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.simulation.scheduler import Stop
 
 MEMBERS, ROUNDS = 4, 3
-SIDES = sides(MEMBERS + 1)
+SIDES = list_partitions(MEMBERS + 1)
 LEADERS = tuple(product(range(MEMBERS), repeat=ROUNDS))
 PARTINGS = tuple(product(SIDES, repeat=ROUNDS))
 SCHEDULES = len(LEADERS) * len(PARTINGS)
@@ -77,7 +77,7 @@ def forks(model, rounds):
             raise Stop
 
     for number, side in enumerate(rounds):
-        running.connect(number * ROUND_US, within([running.places[place] for place in side]))
+        running.connect(number * ROUND_US, build_partition_filter([running.places[place] for place in side]))
     running.connect(ROUNDS * ROUND_US, lambda _sender, _receiver: True)
     for moment in range(ROUNDS * ROUND_US, (ROUNDS + 1) * ROUND_US, LOOKS_EVERY_US):
         running.world.scheduler.at(moment + LOOKS_EVERY_US, look)

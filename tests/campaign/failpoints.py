@@ -26,7 +26,7 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
 from node_network import PATIENCE_S, mark, open_network
 
 from ipchain.node.control_client import OfficeGone, connect
-from ipchain.node.failpoints import Failpoint, places_of
+from ipchain.node.failpoints import Failpoint, list_failpoints
 from ipchain.office.queries import RightQuery
 
 OFFICES = {
@@ -188,7 +188,7 @@ def main(words=None):
     said = "seconds after which a place counts as one that this run does not come to"
     parser.add_argument("--patience", type=int, default=12, help=said)
     asked = parser.parse_args(words)
-    places = asked.places or places_of(asked.model)
+    places = asked.places or list_failpoints(asked.model)
     died, lost = [], {}
     with (
         TemporaryDirectory() as folder,

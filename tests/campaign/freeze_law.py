@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from ipchain.scenario.data import law_editions
-from ipchain.scenario.data.law_editions import EDITIONS, INVENTED
-from ipchain.scenario.data.offices import known_codes
+from ipchain.scenario.data.law_editions import EDITIONS, INVENTED_OFFICES_KEY
+from ipchain.scenario.data.offices import list_offices_with_file
 
 FILE = Path(__file__).parents[2] / "nodes" / "law-editions.csv"
 *_, BEFORE, NEWEST = EDITIONS
@@ -19,8 +19,11 @@ FILE = Path(__file__).parents[2] / "nodes" / "law-editions.csv"
 
 def newest_rows() -> Iterator[tuple[str, ...]]:
     """The facts in which the files differ from the edition before, with `=` for each text that stays."""
-    for name in (*known_codes(), INVENTED):
-        frozen, installed = law_editions._editions()[BEFORE].get(name, {}), law_editions._installed(name)
+    for name in (*list_offices_with_file(), INVENTED_OFFICES_KEY):
+        frozen, installed = (
+            law_editions._read_editions()[BEFORE].get(name, {}),
+            law_editions._read_installed_facts(name),
+        )
         for path in sorted({*frozen, *installed}):
             old, new = (facts.get(path, ("",) * 5) for facts in (frozen, installed))
             if old != new:

@@ -14,9 +14,9 @@ import time
 from collections import Counter, defaultdict
 from dataclasses import dataclass, replace
 
-from ipchain.identity.holder_names import Spelling, in_latin
+from ipchain.identity.holder_names import Spelling, transliterate
 from ipchain.identity.holders import Enrol, Holders, Merge, Split
-from ipchain.metrics.identities import pairs_of
+from ipchain.metrics.identities import count_linkage_pairs
 from ipchain.random_streams import RandomStream
 
 OFFICES = ("QM", "QN", "QP", "QR", "QS")
@@ -172,7 +172,7 @@ def drawn_records(holders, seed):
         earlier.append(holder)
         for office in chance.sample(OFFICES, chance.between(1, len(OFFICES))):
             name, address, used = spelt(holder, chance)
-            spelling = Spelling(in_latin(name), holder.country, in_latin(address))
+            spelling = Spelling(transliterate(name), holder.country, transliterate(address))
             records.append(Record(f"r{len(records)}", known[holder], office, name, spelling, frozenset(used)))
     return sorted(records, key=lambda _: chance.one32())
 
@@ -186,7 +186,7 @@ def resolved(records):
 
 
 def pairs_in(registry, records):
-    return pairs_of((registry.records[one.name].holder, one.holder) for one in records)
+    return count_linkage_pairs((registry.records[one.name].holder, one.holder) for one in records)
 
 
 def correct(registry, records):
@@ -236,7 +236,7 @@ def main():
     print(f"{asked.holders:,} holders, {len(records):,} spellings, {time.process_time() - began:.1f} processor s")
     _line(
         "equal name and country",
-        pairs_of(((one.written.casefold(), one.spelling.country), one.holder) for one in records),
+        count_linkage_pairs(((one.written.casefold(), one.spelling.country), one.holder) for one in records),
     )
     _line("the registry", pairs_in(registry, records))
     _line(

@@ -22,10 +22,10 @@ from itertools import count
 from signed_votes import SignedVotes
 
 from ipchain.live.processes.world import ProcessWorld
-from ipchain.recovery.replayed_events import replayed_events
+from ipchain.recovery.replayed_events import replay_block_events
 from ipchain.scenario.loader import parse
 from ipchain.scenario_driver.host import StopRun
-from ipchain.scenario_driver.office_setup import office_configs, signers_and_verifier
+from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier
 from ipchain.trace import BlockCommitted, EntryExecuted, OfficeStarted, OfficeStopped, RunEnded
 
 OFFICES = {"raft": ("EM", "RU", "AU"), "pbft": ("EM", "RU", "AU", "JP")}
@@ -109,11 +109,11 @@ def _entered(world, office, blocks):
 
     A batch may come twice, from the primaries of two views; the second time nothing in it counts.
     """
-    signers, verifier = signers_and_verifier(world.scenario, "ed25519")
-    desk = office_configs(world.scenario, signers, verifier, None)[office]
+    signers, verifier = build_signers_and_verifier(world.scenario, "ed25519")
+    desk = build_office_configs(world.scenario, signers, verifier, None)[office]
     return Counter(
         (event.signer, event.reference)
-        for event in replayed_events(desk, blocks, 0)
+        for event in replay_block_events(desk, blocks, 0)
         if isinstance(event, EntryExecuted) and event.outcome != "repeated"
     )
 

@@ -20,7 +20,7 @@ from drawn_stories import story_of
 from legal_model import CHECKS
 from legal_properties import MISTAKES, WRONG_ANSWERS, WRONG_WORDS, falsehoods_in, falsehoods_of, finds
 
-from ipchain.experiment.plan import seeds_of
+from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
 
 CASES = Path(__file__).resolve().parents[2] / "cases"
@@ -46,7 +46,7 @@ def planted(seeds):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--seeds", type=seeds_of, default="1-200")
+    parser.add_argument("--seeds", type=parse_seeds, default="1-200")
     parser.add_argument("--planted", action="store_true")
     parser.add_argument("--cases", action="store_true")
     parser.add_argument("--show", action="store_true")

@@ -14,18 +14,18 @@ from msgspec.structs import replace
 from ipchain.interop import border, proofs
 from ipchain.interop.border import Border
 from ipchain.interop.exchange import Exchange
-from ipchain.interop.hash_lock import Locks
+from ipchain.interop.hash_lock import HashLocks
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.link import Link
 from ipchain.interop.link_end import LinkEnd
 from ipchain.interop.packets import Packet, Reply, Signers
-from ipchain.interop.publishing import Pieces, Publisher
+from ipchain.interop.publishing import PieceAssembler, Publisher
 from ipchain.interop.sharing import Sharing
 from ipchain.rights import crossing, judge
 from ipchain.rights.ruling import Entered, Refused
 from ipchain.rights.shared_record import SharedRecord
 from ipchain.search.fuzz.campaign import find_violations
-from ipchain.search.fuzz.schedule import NEWEST
+from ipchain.search.fuzz.schedule import LATEST_DRAW
 
 MOST_SEEDS = 1000
 
@@ -55,12 +55,12 @@ def the_sender_concludes_too_late(patch):
 
 
 def old_members_believed(patch):
-    fault_of = proofs.fault_of
+    fault_of = proofs.find_proof_fault
 
     def wrong(proof, link, believed):
         return fault_of(proof, link, believed) and fault_of(proof, link, Signers(0, link.members))
 
-    patch.setattr(proofs, "fault_of", wrong)
+    patch.setattr(proofs, "find_proof_fault", wrong)
 
 
 def one_signature_too_few(patch):
@@ -110,7 +110,7 @@ def a_refusal_leaves_no_answer(patch):
 
 
 def a_sale_without_the_title(patch):
-    patch.setattr(judge, "_refusal_without_title", lambda *_: "")
+    patch.setattr(judge, "_check_title_location", lambda *_: "")
 
 
 def non_members_count(patch):
@@ -157,8 +157,8 @@ def a_refused_title_stays_away(patch):
 
 
 def a_sale_on_the_way(patch):
-    refusal = judge._refusal_without_title
-    patch.setattr(judge, "_refusal_without_title", lambda *args: refusal(*args).replace("title-in-transit", ""))
+    refusal = judge._check_title_location
+    patch.setattr(judge, "_check_title_location", lambda *args: refusal(*args).replace("title-in-transit", ""))
 
 
 def the_sender_keeps_the_title(patch):
@@ -192,12 +192,12 @@ def one_notary_is_enough(patch):
 
 def a_replaced_key_believed(patch):
     """The first key of a member counts for ever, also after it was stolen and replaced."""
-    fault_of = proofs.fault_of
+    fault_of = proofs.find_proof_fault
 
     def wrong(proof, link, believed):
         return fault_of(proof, link, believed) and fault_of(proof, link, Signers(believed.epoch, believed.offices))
 
-    patch.setattr(proofs, "fault_of", wrong)
+    patch.setattr(proofs, "find_proof_fault", wrong)
 
 
 def a_handover_ignored(patch):
@@ -209,16 +209,16 @@ def a_silent_link_never_sleeps(patch):
 
 
 def both_locks_lapse_together(patch):
-    unlock = Locks.open
+    unlock = HashLocks.open
 
     def wrong(self, packet, secret, at):
         return unlock(self, packet, secret, at + self._link.expires_us * (packet.sender == self._link.here))
 
-    patch.setattr(Locks, "open", wrong)
+    patch.setattr(HashLocks, "open", wrong)
 
 
 def any_secret_opens(patch):
-    patch.setattr(Locks, "open", _with_any_secret(Locks.open))
+    patch.setattr(HashLocks, "open", _with_any_secret(HashLocks.open))
 
 
 def _with_any_secret(unlock):
@@ -264,7 +264,9 @@ def news_is_taken_before_its_predecessor(patch):
 
 
 def only_the_last_piece_counts(patch):
-    patch.setattr(Pieces, "add", lambda _self, _link, news: news.items if news.piece + 1 == news.pieces else None)
+    patch.setattr(
+        PieceAssembler, "add", lambda _self, _link, news: news.items if news.piece + 1 == news.pieces else None
+    )
 
 
 def a_division_has_no_links(patch):
@@ -343,7 +345,7 @@ def planted(name):
         yield
 
 
-def first_catch(name, seeds, draw=NEWEST):
+def first_catch(name, seeds, draw=LATEST_DRAW):
     """The first of these seeds whose schedule breaks the mistake's guarantee; None if there is none."""
     with planted(name):
         found = find_violations("ledgers", seeds, draw=draw)

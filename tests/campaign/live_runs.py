@@ -17,9 +17,9 @@ from fractions import Fraction
 from pathlib import Path
 
 from ipchain.errors import IpchainError
-from ipchain.experiment.transports import BY_PROCESSES, check_plays_live
-from ipchain.scenario.files import shipped_scenarios
-from ipchain.scenario.loader import cells_of, load
+from ipchain.experiment.transports import PROCESS_TRANSPORTS, check_can_run_live
+from ipchain.scenario.files import list_shipped_scenarios
+from ipchain.scenario.loader import load, load_all_cells
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "live"))
 
@@ -30,9 +30,9 @@ OF_THE_TESTS = {"three-ledgers": THREE_LEDGERS, "stolen-keys": STOLEN_KEYS}
 
 def named(names, overrides):
     """Each scenario with the name of its line."""
-    for name in names or [*(name for name, _ in shipped_scenarios()), *OF_THE_TESTS]:
+    for name in names or [*(name for name, _ in list_shipped_scenarios()), *OF_THE_TESTS]:
         scenario = load(OF_THE_TESTS.get(name, name), overrides=overrides)
-        for one in cells_of(scenario) if scenario.ledgers else (scenario,):
+        for one in load_all_cells(scenario) if scenario.ledgers else (scenario,):
             yield " ".join((name, *(variant for _, variant in (one.cell if one.compare is None else ())))), one
 
 
@@ -41,7 +41,7 @@ def in_the_way(scenario, transport):
     if scenario.compare is not None:
         return "is a comparison"
     try:
-        check_plays_live(scenario, has_bytes=transport in BY_PROCESSES)
+        check_can_run_live(scenario, has_bytes=transport in PROCESS_TRANSPORTS)
     except IpchainError:
         return "has a fault that is played in a simulation only"
     return ""

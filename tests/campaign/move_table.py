@@ -14,9 +14,9 @@ from collections import Counter
 from statistics import median
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.plan import seeds_of
+from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
-from ipchain.metrics.packets import Journeys, directions
+from ipchain.metrics.packets import Journeys, list_directions
 from ipchain.scenario.loader import parse
 from ipchain.trace import EntryExecuted, OnLedger, ProofRefused
 
@@ -94,8 +94,8 @@ def _seconds(times_us):
 def _trust(scenario):
     if scenario.links[0].proof == "hash-lock":
         return "no halt past the lock"
-    way = directions(scenario)[0]
-    return f"fewer than {way.fewest_to_lie} of {len(way.link.signers_of(way.sender))} lie"
+    way = list_directions(scenario)[0]
+    return f"fewer than {way.fewest_to_lie} of {len(way.link.list_signers(way.sender))} lie"
 
 
 def row(proof, fault, seeds):
@@ -126,7 +126,7 @@ def _messages(result):
 def main():
     read = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     read.add_argument("--seeds", default="1-200")
-    seeds = list(seeds_of(read.parse_args().seeds))
+    seeds = list(parse_seeds(read.parse_args().seeds))
     for cells in (HEAD, ("---",) * len(HEAD)):
         print(f"| {' | '.join(cells)} |")
     for fault in FAULTS:

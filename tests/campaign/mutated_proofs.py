@@ -29,9 +29,9 @@ from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError
 from ipchain.governance.motions import ExpelOffice
 from ipchain.interop.inbox import Inbox
-from ipchain.interop.proofs import Proof, request_for
+from ipchain.interop.proofs import Proof, build_submission
 from ipchain.ledger import merkle
-from ipchain.node.control_messages import certificate_of
+from ipchain.node.control_messages import decode_certificate
 from ipchain.office.office import Office
 from ipchain.random_streams import RandomStream
 
@@ -104,7 +104,9 @@ def signed_anew(west, proof, draw):
     if item == proof.item:
         return proof
     item = replace(item, number=0)
-    false = replace(proof, item=item, path=(), head=replace(proof.head, size=1, root=merkle.root([encode(item)])))
+    false = replace(
+        proof, item=item, path=(), head=replace(proof.head, size=1, root=merkle.compute_merkle_root([encode(item)]))
+    )
     liars = west.vouch(false, proof.signers[:-1]).signatures
     last = draw.choose(((), liars[-1:], proof.signatures[-1:], west.vouch(false, linked.CODES[8:9]).signatures))
     return replace(false, signatures=liars + last)
@@ -136,7 +138,7 @@ def link_verdicts(draw, real, count):
             count -= 1
             said = verdict(raw)
             if count % 100 == 0 and said != ACCEPTED:
-                entered = east.do(linked.E1, replace(request_for(proof), proof=raw))
+                entered = east.do(linked.E1, replace(build_submission(proof), proof=raw))
                 said = said if entered in {said, "proof-unreadable"} else ACCEPTED
             yield said
 
@@ -161,7 +163,7 @@ def certificate_verdicts(draw, real, count):
         one = draw.choose((true, true, lie, lie.with_voucher(*true.vouchers[1])))
         raw = changed_bytes(encode(one), both, draw) if draw.below(2) else encode(changed_field(one, draw))
         try:
-            shown = certificate_of(raw)
+            shown = decode_certificate(raw)
         except (MsgspecError, UnicodeDecodeError):
             shown = None
         if shown != true:

@@ -11,11 +11,11 @@ import sys
 from dataclasses import replace
 from itertools import combinations_with_replacement
 
-from ipchain.experiment.transports import noise_for
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.experiment.transports import build_noise
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Budget
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.world import SimulatedWorld
 
@@ -23,7 +23,7 @@ from ipchain.simulation.world import SimulatedWorld
 def digests(*scenarios):
     """The digest of each scenario, when all share one clock."""
     clock = Scheduler() if len(scenarios) > 1 else None
-    worlds = [SimulatedWorld(one, scheduler=clock, keep_messages=False, noise=noise_for(one)) for one in scenarios]
+    worlds = [SimulatedWorld(one, scheduler=clock, keep_messages=False, noise=build_noise(one)) for one in scenarios]
     for step in (SimulatedWorld.begin, SimulatedWorld.play, SimulatedWorld.end):
         for world in worlds:
             step(world)
@@ -33,8 +33,8 @@ def digests(*scenarios):
 def main():
     read = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     read.add_argument("--only", nargs="+", metavar="NAME")
-    loaded = map(load, read.parse_args().only or [name for name, _ in shipped_scenarios()])
-    scenarios = {one.name: replace(with_chaos(one), budget=Budget()) for one in loaded if not one.ledgers}
+    loaded = map(load, read.parse_args().only or [name for name, _ in list_shipped_scenarios()])
+    scenarios = {one.name: replace(expand_random_faults(one), budget=Budget()) for one in loaded if not one.ledgers}
     alone = {name: digests(one)[0] for name, one in scenarios.items()}
     pairs, bad = list(combinations_with_replacement(scenarios, 2)), 0
     for pair in pairs:

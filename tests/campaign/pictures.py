@@ -14,25 +14,25 @@ from datetime import timedelta
 from msgspec import structs
 
 import ipchain
-from ipchain.answers.standard_questions import further_questions, standard_questions
+from ipchain.answers.standard_questions import list_further_questions, list_standard_questions
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.head import gather_named
 from ipchain.report.data.picture import gather_picture
 from ipchain.report.data.story import gather_story
-from ipchain.report.page.picture import drawing, drawn
-from ipchain.report.page.scenes import Scenes, Told
-from ipchain.report.summary import made_from, summarise
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.sections.questions import SLOTS
+from ipchain.report.page.picture import build_drawing, render_picture
+from ipchain.report.page.scenes import PictureSource, Scenes
+from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.sections.questions import QUESTION_SLOTS
 
 MOST_OF_A_KIND = 3
 
 
 def questions(facts):
-    every = [*questions_of(facts.scenario), *standard_questions(facts), *further_questions(facts)]
+    every = [*list_questions(facts.scenario), *list_standard_questions(facts), *list_further_questions(facts)]
     first = facts.scenario.calendar
-    for kind, slots in SLOTS.items():
+    for kind, slots in QUESTION_SLOTS.items():
         some = [one for one in every if one.kind == kind][:MOST_OF_A_KIND]
         yield from some
         days = (first + (facts.day - first) / 2, facts.day + timedelta(4000)) if "as_of" in slots else ()
@@ -42,17 +42,19 @@ def questions(facts):
 def look(name):
     """The number of pictures that failed."""
     scenario = ipchain.load(name).value
-    result = run(replace(scenario, ask=tuple(structs.replace(one, but_for=()) for one in questions_of(scenario))))
+    result = run(replace(scenario, ask=tuple(structs.replace(one, but_for=()) for one in list_questions(scenario))))
     facts = RunFacts(result)
-    summary = summarise(result, made_from(result, b""), None, facts)
+    summary = summarise(result, collect_run_inputs(result, b""), None, facts)
     story, sizes, times, failed = gather_story(facts, summary), [0], [0], 0
     for question in list(questions(facts)):
         facts.scenario, began = replace(facts.scenario, ask=(question,)), time.process_time()
         try:
-            told = Told(gather_picture(facts, story, summary.answer), gather_named(scenario), story, summary.answer)
-            sizes.append(len(drawn(told, "zh", with_land=False)))
+            told = PictureSource(
+                gather_picture(facts, story, summary.answer), gather_named(scenario), story, summary.answer
+            )
+            sizes.append(len(render_picture(told, "zh", with_land=False)))
             times.append(time.process_time() - began)
-            rows = drawing(Scenes(told, "en")).bars.rows
+            rows = build_drawing(Scenes(told, "en")).bars.rows
             assert all(0 <= one.x < one.x + one.width <= 100.01 for row in rows for one in row.stretches)
         except Exception:  # noqa: BLE001 - every failure is counted
             failed += 1

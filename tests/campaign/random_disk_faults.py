@@ -19,11 +19,11 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "simulation"))
 from judged_runs import broken, judged
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.generated_scenarios import office_codes
+from ipchain.experiment.generated_scenarios import generate_office_codes
 from ipchain.names import SECOND
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.sections.faults import Boundary, Crash, DiskFault, DiskTrouble, Fault
-from ipchain.scenario_driver.random_faults import DRAWN
+from ipchain.scenario.sections.faults import Crash, CrashBoundary, DiskFault, DiskTrouble, Fault
+from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
 
 HEALED_S = 45
 MEMBERS = 5
@@ -32,7 +32,7 @@ MEMBERS = 5
 def drawn(model, seed):
     """The faults of one seed."""
     chance = RandomStream(seed, f"sick-disks:{model}")
-    offices = office_codes(MEMBERS)
+    offices = generate_office_codes(MEMBERS)
     may_fail = offices[1:] if model == "hub" else offices  # the first office is the hub, which is indispensable
     ill = chance.sample(may_fail, chance.between(1, max(1, MODELS[model].tolerated(MEMBERS))))
     faults = []
@@ -42,10 +42,12 @@ def drawn(model, seed):
         ends = begins + chance.between(length // 2, length - 1)
         faults.append(_fault("disk", DiskFault((office,), chance.choose(get_args(DiskTrouble))), begins, ends, number))
         if chance.happens(1, 2):
-            crash = Crash((office,), chance.choose((None, *get_args(Boundary))))
+            crash = Crash((office,), chance.choose((None, *get_args(CrashBoundary))))
             faults.append(_fault("crash", crash, begins + 1, ends - 1, number))
     kinds = chance.sample(("slow", "lose", "duplicate", "reorder"), chance.between(0, 2))
-    lines = [_fault(kind, DRAWN[kind](chance, offices, 1), 5, chance.between(10, HEALED_S), 0) for kind in kinds]
+    lines = [
+        _fault(kind, FAULT_DRAWERS[kind](chance, offices, 1), 5, chance.between(10, HEALED_S), 0) for kind in kinds
+    ]
     return (*faults, *lines)
 
 

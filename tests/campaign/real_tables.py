@@ -16,8 +16,8 @@ from pathlib import Path
 
 from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import Hints
-from ipchain.register_files.statuses import state_of
-from ipchain.rights.law import office_law
+from ipchain.register_files.statuses import parse_status
+from ipchain.rights.law import build_office_law
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.scenario.data.offices import load_profile
 
@@ -59,7 +59,7 @@ def of_lens(row):
 
 def differences(path, parse, office, hints):
     """Without an office, the records of all offices are read, under the German law."""
-    law = office_law(load_profile(office or "DE").legal)
+    law = build_office_law(load_profile(office or "DE").legal)
     reading = read_register(((path.name, path.read_bytes()),), hints, law, TODAY, office=office)
     rows = rows_of(path)
     found = [
@@ -79,12 +79,12 @@ def wrong_codes(path):
     """A code must be dead, pending or registered as the USPTO says, unless it calls it indifferent."""
     rows, found = rows_of(path), []
     for row in rows:
-        state, said = state_of(row["code"], "US"), row["live_dead_indicator"]
+        state, said = parse_status(row["code"], "US"), row["live_dead_indicator"]
         phase = PHASE[State(state)] if state else None
         ours = {None: "unknown", Phase.ENDED: "Dead", Phase.PROTECTED: "Live/Registered"}.get(phase, "Live/Pending")
         if not (said.startswith((ours, "Indifferent")) or ours.startswith(said)):
             found.append(f"code {row['code']} is {state or 'unknown'}, not {said}")
-    unknown = [row["code"] for row in rows if not state_of(row["code"], "US")]
+    unknown = [row["code"] for row in rows if not parse_status(row["code"], "US")]
     print(f"{path.name}: {len(rows)} codes, {len(found)} differ; refused: {unknown}")
     return found
 

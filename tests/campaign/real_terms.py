@@ -20,7 +20,7 @@ from ipchain.encoding import encode
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.rights.actions import Register, Renew, encode_action
 from ipchain.rights.register import Registers
-from ipchain.scenario.data.law_editions import NEWEST_EDITION, profiles_under
+from ipchain.scenario.data.law_editions import NEWEST_EDITION, load_profiles_under
 
 DAY = timedelta(days=1)
 
@@ -32,7 +32,7 @@ def stated(text, element):
 
 def played(law, filed_on, expiry):
     """The last day of the term that is nearest to the stated expiry, and the renewals that led to it."""
-    registers = Registers(profiles_under(law, ["EM"]))
+    registers = Registers(load_profiles_under(law, ["EM"]))
 
     def enter(number, day, action):
         body = encode(Transaction("EM", number, day.toordinal(), str(number), *encode_action(action)))

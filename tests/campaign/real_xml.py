@@ -15,7 +15,7 @@ from xml.etree import ElementTree as ET
 
 from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import Hints
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 
 
@@ -128,7 +128,9 @@ def roots(paths):
 def differences(path, office, parse):
     paths = sorted(path.rglob("*.xml")) or [path]
     files = [(one.name, one.read_bytes()) for one in paths]
-    reading = read_register(files, Hints(), office_law(load_profile(office).legal), date(2026, 12, 1), office=office)
+    reading = read_register(
+        files, Hints(), build_office_law(load_profile(office).legal), date(2026, 12, 1), office=office
+    )
     taken, refused = ({one.number: one for one in group} for group in (reading.taken, reading.refused))
     expected = [record for root in roots(paths) for record in parse(root)]
     wrong = [f"{number}: not in the file" for number in taken.keys() - {record["number"] for record in expected}]

@@ -32,18 +32,18 @@ from random import Random
 from computers import RealProcess, VirtualProcess, virtual_time
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import Heard
-from ipchain.node.keys import consortium_of, make_keys, renewed, write_consortium
-from ipchain.node.keys.key_file import public_half
-from ipchain.node.keys.key_store import next_key, open_key
-from ipchain.node.storage.offline_reader import records_in
+from ipchain.node.keys import build_consortium, make_keys, renew_consortium, write_consortium
+from ipchain.node.keys.key_file import derive_public_key
+from ipchain.node.keys.key_store import create_next_key, open_key
+from ipchain.node.storage.offline_reader import read_stored_records
 from ipchain.node.storage.opening import restore_store
-from ipchain.office.history import blocks_of
+from ipchain.office.history import list_block_records
 from ipchain.office.queries import RightQuery
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register
@@ -83,7 +83,7 @@ class Schedule:
         self.folder, self._start_process = folder, start_process
         self.offices = [office.code for office in scenario_of(self.model).offices]
         cards = {office: make_keys(folder / office / "keys", NETWORK, office, None).keys for office in self.offices}
-        self.consortium = consortium_of(NETWORK, scenario_of(self.model), cards)
+        self.consortium = build_consortium(NETWORK, scenario_of(self.model), cards)
         write_consortium(folder / "consortium.yaml", self.consortium)
         self.processes, self.acknowledged, self.filings = {}, {}, []
         self.counts, self.heard_after_s, self.started_at = Counter(), 0, 0
@@ -209,7 +209,11 @@ class Schedule:
         return statuses
 
     def entries(self, office):
-        return {entry.content for block in blocks_of(records_in(self.data(office))) for entry in block.batch.entries}
+        return {
+            entry.content
+            for block in list_block_records(read_stored_records(self.data(office)))
+            for entry in block.batch.entries
+        }
 
     def is_hub(self, office):
         return self.model == "hub" and office == self.offices[0]
@@ -238,16 +242,16 @@ class Schedule:
         """
         others = list(self.processes)
         await self.kill(*others)
-        height = max(len(blocks_of(records_in(self.data(other)))) for other in others) - early
+        height = max(len(list_block_records(read_stored_records(self.data(other)))) for other in others) - early
         keys = self.folder / office / "keys"
         old, recovery = (
             open_key(keys, NETWORK, office, role, None, test_keys=True)
             for role in (KeyRole.CONSENSUS, KeyRole.RECOVERY)
         )
-        new = next_key(keys, NETWORK, office, KeyRole.CONSENSUS, None)
-        change = RotateKey(office, KeyRole.CONSENSUS, public_half(old), public_half(new))
-        by_new, by_recovery = (signature_of(change, NETWORK, office, key) for key in (new, recovery))
-        self.consortium = renewed(
+        new = create_next_key(keys, NETWORK, office, KeyRole.CONSENSUS, None)
+        change = RotateKey(office, KeyRole.CONSENSUS, derive_public_key(old), derive_public_key(new))
+        by_new, by_recovery = (sign_key_change(change, NETWORK, office, key) for key in (new, recovery))
+        self.consortium = renew_consortium(
             self.consortium, [SignedChange(change, by_new=by_new, by_recovery=by_recovery)], height
         )
         (self.folder / "consortium.yaml").unlink()

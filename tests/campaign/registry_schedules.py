@@ -19,7 +19,7 @@ import pytest
 
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.plan import seeds_of
+from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
 from ipchain.governance.council import Council
 from ipchain.identity.holders import Holders
@@ -156,13 +156,13 @@ def faults_of(result):
 
 
 def one_office_too_few(patch):
-    needed = following.offices_needed
-    patch.setattr(following, "offices_needed", lambda *asked: needed(*asked) - 1)
+    needed = following.count_offices_needed
+    patch.setattr(following, "count_offices_needed", lambda *asked: needed(*asked) - 1)
 
 
 def one_office_too_many(patch):
-    needed = following.offices_needed
-    patch.setattr(following, "offices_needed", lambda *asked: needed(*asked) + 1)
+    needed = following.count_offices_needed
+    patch.setattr(following, "count_offices_needed", lambda *asked: needed(*asked) + 1)
 
 
 def an_open_motion_sent(patch):
@@ -298,7 +298,7 @@ def main():
     if asked.show is not None:
         print(drawn(asked.show), end="")
         return 0
-    return bool(_planted() if asked.planted else _schedules(seeds_of(asked.seeds)))
+    return bool(_planted() if asked.planted else _schedules(parse_seeds(asked.seeds)))
 
 
 if __name__ == "__main__":

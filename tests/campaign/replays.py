@@ -24,7 +24,7 @@ from ipchain.names import MINUTE
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import Replayed, replay
 from ipchain.problems import ScenarioError
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import StopRun
@@ -35,7 +35,7 @@ FASTER = Fraction(10)
 
 @cache
 def _names_on_one_ledger() -> list[str]:
-    return [name for name, _ in shipped_scenarios() if not load(name).ledgers]
+    return [name for name, _ in list_shipped_scenarios() if not load(name).ledgers]
 
 
 def plays() -> Iterator[Scenario]:

@@ -30,9 +30,9 @@ from ipchain.experiment.comparisons.workers import WorkerPool  # noqa: E402
 from ipchain.names import SECOND  # noqa: E402
 from ipchain.scenario.loader import parse  # noqa: E402
 from ipchain.search.fuzz.campaign import play  # noqa: E402
-from ipchain.search.fuzz.schedule import drawn  # noqa: E402
-from ipchain.search.shrinking.search import endless  # noqa: E402
-from ipchain.search.shrinking.shrink import Shrunk, shrink  # noqa: E402
+from ipchain.search.fuzz.schedule import draw_schedule  # noqa: E402
+from ipchain.search.shrinking.search import no_time_limit  # noqa: E402
+from ipchain.search.shrinking.shrink import ShrunkScenario, shrink  # noqa: E402
 
 LEAST = {
     "R31": (2, "two offices; a leader's first entry is enough"),
@@ -70,7 +70,7 @@ class Row:
     """
 
     mutant: str
-    small: Shrunk | None
+    small: ShrunkScenario | None
     is_mended: bool = False
 
     @property
@@ -79,7 +79,7 @@ class Row:
         return self.small.after.total / LEAST[self.mutant][0] if self.small else float("inf")
 
 
-def shrunk(mutant: str, left: Callable[[], int | None] = endless) -> Row:
+def shrunk(mutant: str, left: Callable[[], int | None] = no_time_limit) -> Row:
     """Plant it, find it, shrink it, and take it out again."""
     with pytest.MonkeyPatch.context() as patches:
         BY_ID[mutant].plant(patches)
@@ -92,9 +92,9 @@ def shrunk(mutant: str, left: Callable[[], int | None] = endless) -> Row:
     return Row(mutant, small, small.check in played.tested and not played.broken)
 
 
-def _found(model: str, left: Callable[[], int | None]) -> Shrunk | None:
+def _found(model: str, left: Callable[[], int | None]) -> ShrunkScenario | None:
     for seed in range(SCHEDULES):
-        schedule = drawn(model, seed, draw=1)
+        schedule = draw_schedule(model, seed, draw=1)
         try:
             if play(schedule).broken:
                 return shrink(schedule, left=left, where=WorkerPool(1))

@@ -18,7 +18,7 @@ from typing import NamedTuple
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.costs import paid_by_office
+from ipchain.report.costs import tabulate_office_payments
 from ipchain.scenario.loader import parse
 from ipchain.trace import MotionDecided, QuietSkipped
 
@@ -122,7 +122,7 @@ def paid(result):
     return {
         (name, office, metric): amount
         for name, part in (result.parts or {"": result}).items()
-        for office, amounts in paid_by_office(part).items()
+        for office, amounts in tabulate_office_payments(part).items()
         for metric, amount in amounts.items()
         if metric in {"office_traffic", "office_storage"}
     }

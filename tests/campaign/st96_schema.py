@@ -21,8 +21,8 @@ from st96_round_trip import drawn_story, round_trip
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.rights.law import laws_of
-from ipchain.scenario.files import shipped_cases, shipped_scenarios
+from ipchain.rights.law import build_office_laws
+from ipchain.scenario.files import list_shipped_cases, list_shipped_scenarios
 
 
 def played(names):
@@ -33,7 +33,10 @@ def played(names):
         day, extracts, parties, unknown = RunFacts(run(scenario)).registers
         if unknown:
             print(f"{name}: not exported: {unknown}")
-        yield name, (extracts, day, parties, laws_of({office.code: office.legal for office in scenario.offices}))
+        yield (
+            name,
+            (extracts, day, parties, build_office_laws({office.code: office.legal for office in scenario.offices})),
+        )
 
 
 def drawn(count):
@@ -42,7 +45,7 @@ def drawn(count):
         day = max(harness.today, harness.registers.today)
         yield (
             f"story {seed}",
-            (list(harness.registers.extracts(harness.profiles, day)), day, {}, laws_of(harness.profiles)),
+            (list(harness.registers.extracts(harness.profiles, day)), day, {}, build_office_laws(harness.profiles)),
         )
 
 
@@ -61,8 +64,8 @@ def main():
     path = "//*[@name='MarkCurrentStatusCategoryType']//@value"
     statuses = {"Expired", *etree.parse(asked.schemas / "TrademarkTransaction_V6_0.xsd").xpath(path)}
     groups = {
-        "scenarios": played(name for name, _ in shipped_scenarios() if not asked.no_scenarios),
-        "cases": played(name for name, _ in shipped_cases() if asked.cases),
+        "scenarios": played(name for name, _ in list_shipped_scenarios() if not asked.no_scenarios),
+        "cases": played(name for name, _ in list_shipped_cases() if asked.cases),
         "stories": drawn(asked.stories),
     }
     failures = 0

@@ -14,12 +14,12 @@ from collections import Counter
 from ipchain import load_text
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import find, shipped_scenarios
+from ipchain.scenario.files import find_scenario, list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.workbench.calls import Workbench
 from ipchain.workbench.loading import load_edited
 
-NAMES = [name.rpartition("/")[2] for name, _ in shipped_scenarios()]
+NAMES = [name.rpartition("/")[2] for name, _ in list_shipped_scenarios()]
 SEEDS = 1
 
 
@@ -29,7 +29,7 @@ def thrown(text, *switches):
 
 def judged(name, *, pages=False):
     """The hint of each switch, with what is wrong about it; an empty text if nothing is."""
-    text, files, workbench = find(name).raw.decode(), dict(load(name).beside), Workbench()
+    text, files, workbench = find_scenario(name).raw.decode(), dict(load(name).beside), Workbench()
     answer = workbench.play(name, text, files, SEEDS).answer
     for switch in answer.switches:
         hint = workbench.hint(switch, name, text, files, seeds=SEEDS)

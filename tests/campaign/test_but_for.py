@@ -42,18 +42,18 @@ def test_every_line_is_true_of_its_own_file(name):
 
 
 def test_a_change_that_is_not_made_is_found(monkeypatch):
-    monkeypatch.setattr(replays, "changed", lambda story, *_: story)
+    monkeypatch.setattr(replays, "apply_change", lambda story, *_: story)
     assert wrong("recorded-use")
 
 
 @pytest.mark.slow
 def test_a_change_that_takes_another_step_along_is_found(monkeypatch):
-    changed = replays.changed
+    changed = replays.apply_change
 
     def greedy(story, change, moments):
         return changed(story, structs.replace(change, gone=change.gone | {"second-sale"}), moments)
 
-    monkeypatch.setattr(replays, "changed", greedy)
+    monkeypatch.setattr(replays, "apply_change", greedy)
     assert wrong("double-sale")
 
 
@@ -66,11 +66,11 @@ def test_a_replay_that_ends_too_soon_is_found(monkeypatch):
 
 @pytest.mark.slow
 def test_a_difference_that_is_called_the_same_is_found(monkeypatch):
-    monkeypatch.setattr(replays, "differ", lambda *_: False)
+    monkeypatch.setattr(replays, "values_differ", lambda *_: False)
     assert wrong("recorded-use")
 
 
 @pytest.mark.slow
 def test_a_right_value_in_wrong_words_is_found(monkeypatch):
-    monkeypatch.setattr(causes, "inset", lambda _: "yes")
+    monkeypatch.setattr(causes, "parenthesise_reason", lambda _: "yes")
     assert wrong("recorded-use")

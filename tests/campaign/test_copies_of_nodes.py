@@ -7,7 +7,7 @@ import pytest
 import recoveries
 from recoveries import DAY, simulate
 
-from ipchain.cli.filing import action_of
+from ipchain.cli.filing import parse_action
 from ipchain.node.control_client import connect
 from ipchain.office.queries import RightQuery
 
@@ -19,7 +19,7 @@ def _short_timeout(monkeypatch):
 
 async def register(schedule, home, reference, right):
     async with connect(schedule.data(home), patience_s=10) as client:
-        mark = action_of("register", (f"right={right}", "kind=trade-mark", "owner=ann"))
+        mark = parse_action("register", (f"right={right}", "kind=trade-mark", "owner=ann"))
         return await client.hand_in(DAY, reference, mark)
 
 

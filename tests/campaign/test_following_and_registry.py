@@ -7,7 +7,7 @@ from constitution_fits import KIND, fault_of_pair, holds, large, motions
 from holder_spellings import correct, drawn_records, merged_and_split_again, pairs_in, resolved
 from registry_schedules import MISTAKES, a_revoked_key_still_signs, faults_of, first_catch, played
 
-from ipchain.governance.fit import fit_of
+from ipchain.governance.fit import compute_fit
 
 
 def test_fit_and_smallest_change_equal_enumeration():
@@ -16,7 +16,7 @@ def test_fit_and_smallest_change_equal_enumeration():
 
 @pytest.mark.slow
 def test_two_hundred_members_are_counted():
-    fit = fit_of(*large("weighted"), KIND)
+    fit = compute_fit(*large("weighted"), KIND)
     assert fit.fewest < fit.needed == 134
     assert 0 < fit.followed < fit.winning < 2**199
 

@@ -4,7 +4,7 @@ import pytest
 from office_costs import FORECAST_BOUND, REAL_BOUNDS, REAL_LOADS, forecast_errors, real_errors
 from tools import require
 
-from ipchain.node.broker.program import PREFERENCE
+from ipchain.node.broker.program import PREFERENCE_VARIABLE
 
 pytestmark = pytest.mark.slow
 
@@ -18,7 +18,7 @@ def test_a_forecast_agrees_with_an_hour_at_the_real_rate():
 
 def test_real_offices_send_and_store_what_simulated_ones_do(monkeypatch):
     require("mosquitto")  # the bounds were measured with it
-    monkeypatch.setenv(PREFERENCE, "mosquitto")
+    monkeypatch.setenv(PREFERENCE_VARIABLE, "mosquitto")
     errors = real_errors("pbft", 1, REAL_LOADS["filings of 2 KB"], seconds=15)
 
     assert all(abs(errors[name][1]) <= bound for name, bound in REAL_BOUNDS.items()), errors

@@ -24,7 +24,7 @@ from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.sections.faults import Crash, Fault, TargetRole
 from ipchain.scenario.sections.steps import Propose, Vote
 from ipchain.search.fuzz.campaign import find_violations, play
-from ipchain.search.fuzz.schedule import drawn
+from ipchain.search.fuzz.schedule import draw_schedule
 
 WITHIN = 20
 AT_ONCE = HubSettings(block_interval_us=0)
@@ -49,7 +49,7 @@ def test_a_count_of_offices_that_only_read_is_caught(monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize("model", [name for name, model in MODELS.items() if model.next_epoch is not None])
 def test_members_come_and_go_in_a_fifth_of_the_schedules_or_more(model):
-    schedules = [drawn(model, seed) for seed in range(200)]
+    schedules = [draw_schedule(model, seed) for seed in range(200)]
     changing = [
         one
         for one in schedules
@@ -112,7 +112,7 @@ def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
         def timeout(self, now, timer):
             return sorted(super().timeout(now, timer), key=lambda effect: type(effect) is not Broadcast)
 
-    calm = drawn("hub", 0, draw=1)
+    calm = draw_schedule("hub", 0, draw=1)
     # Irregular times, or the retransmission every two seconds would always meet the next crash.
     crashes = tuple(
         Fault(
@@ -139,7 +139,7 @@ def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
 @pytest.mark.parametrize("seed", range(10))
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "hub", "authority"])
 def test_the_unchanged_code_raises_no_alarm(model, seed):
-    assert play(drawn(model, seed)).broken == ()
+    assert play(draw_schedule(model, seed)).broken == ()
 
 
 @pytest.mark.slow
@@ -155,7 +155,7 @@ def test_a_count_of_votes_that_is_off_by_one_is_caught(monkeypatch, model):
 @pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_about_every_second_schedule_has_motions_and_ballots_under_any_model_of_decision(model):
-    schedules = [drawn(model, seed) for seed in range(120)]
+    schedules = [draw_schedule(model, seed) for seed in range(120)]
     voting = [one for one in schedules if any(isinstance(step.act, Propose) for step in one.steps)]
 
     assert 45 <= len(voting) <= 75

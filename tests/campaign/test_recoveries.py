@@ -11,10 +11,10 @@ from computers import VirtualProcess
 from recoveries import Schedule, mosquitto, play_for_real, simulate
 from tools import require
 
-from ipchain.cli.filing import action_of
+from ipchain.cli.filing import parse_action
 from ipchain.names import DAY
 from ipchain.node.control_client import connect
-from ipchain.node.status_page import ailment
+from ipchain.node.status_page import describe_health_problem
 from ipchain.node.wire.last_heard import Recalled
 from ipchain.node.wire.opener import Opener
 from ipchain.node.wire.reasons import Reason, WireError
@@ -190,10 +190,10 @@ def test_an_office_that_is_connected_but_rejected_says_so_until_it_is_heard_agai
             await asyncio.sleep(7)
             status = await schedule.status("EM")
             assert (status.hears, status.is_heard, status.unheard_by) == (True, False, ("AU", "JP", "RU"))
-            assert "not heard" in ailment(status)
-            assert not ailment(await schedule.status("AU"))
+            assert "not heard" in describe_health_problem(status)
+            assert not describe_health_problem(await schedule.status("AU"))
         await asyncio.sleep(3)
-        assert not ailment(await schedule.status("EM"))
+        assert not describe_health_problem(await schedule.status("EM"))
         assert [line["reason"] for line in schedule.log("EM") if "heard" in line["reason"]] == ["not-heard", "heard"]
 
     simulate(0, incidents, "pbft")
@@ -237,7 +237,7 @@ def test_a_new_store_does_not_answer_an_old_extension_again(model):
     async def incidents(schedule):
         mark = next(name for name, office in schedule.acknowledged.items() if office == "AU")
         async with connect(schedule.data("AU")) as client:
-            await client.hand_in(recoveries.DAY, "extension", action_of("extend", (f"right={mark}", "to=EM")))
+            await client.hand_in(recoveries.DAY, "extension", parse_action("extend", (f"right={mark}", "to=EM")))
         await asyncio.sleep(5)
         await schedule.lose_disk("EM")
         await asyncio.sleep(5)

@@ -13,8 +13,8 @@ from recoveries import simulate
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.pbft.certificates import prepared_certificate_holds
 from ipchain.consensus.tendermint.certificates import certificate_holds
-from ipchain.node.keys import read_consortium, renewed, write_consortium
-from ipchain.node.keys.event_keys import EventKeys, packed, unpacked
+from ipchain.node.keys import read_consortium, renew_consortium, write_consortium
+from ipchain.node.keys.event_keys import EventKeys, pack_event_keys, unpack_event_keys
 from ipchain.node.wire.opener import Opener
 
 pytestmark = pytest.mark.slow
@@ -177,7 +177,7 @@ def test_a_renewal_after_a_block_that_nobody_has_is_refused_at_the_start_and_can
             assert not schedule.processes[office].runs
             assert f"--after {height}'" in schedule.log(office)[-1]["why"]
         await schedule.kill(*schedule.offices)
-        schedule.consortium = renewed(schedule.consortium, (), height)
+        schedule.consortium = renew_consortium(schedule.consortium, (), height)
         (schedule.folder / "consortium.yaml").unlink()
         write_consortium(schedule.folder / "consortium.yaml", schedule.consortium)
         await schedule.start_all()
@@ -193,7 +193,10 @@ def test_the_new_epoch_stands_in_the_file_its_fingerprint_and_a_recording():
         path = schedule.folder / "consortium.yaml"
         file = read_consortium(path)
         assert [one.begins_epoch for one in file.changes] == [True]
-        assert unpacked(packed(EventKeys(file.began, file.changes, None, None)), None).renewals == file.changes
+        assert (
+            unpack_event_keys(pack_event_keys(EventKeys(file.began, file.changes, None, None)), None).renewals
+            == file.changes
+        )
         path.write_text(path.read_text().replace("    new-turns: yes\n", ""))
         released = read_consortium(path)
         assert [one.begins_epoch for one in released.changes] == [False]

@@ -8,8 +8,8 @@ from skipping import MODELS, NO_JITTER, compared, drawn, played
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.office_tables import series_table
-from ipchain.report.summary import made_from, summarise
+from ipchain.report.office_tables import build_series_table
+from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import parse
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.simulation.quiet import QuietLedger
@@ -51,10 +51,10 @@ def test_a_filing_after_three_quiet_days_has_its_date_and_the_run_says_what_it_s
     result = played(LATE_FILING, skips=True)
     facts = RunFacts(result)
     assert (facts.registers.extracts[0].filed_on, true_dates(result)) == (date(2026, 1, 4), Finding.HOLDS)
-    summary = summarise(result, made_from(result, b""), None, facts)
+    summary = summarise(result, collect_run_inputs(result, b""), None, facts)
     assert (summary.skipped_us > 0.99 * result.ended_at_us, len(summary.notices)) == (True, 1)
     played_s = (result.ended_at_us - summary.skipped_us) // 10**6
-    assert 4 * played_s <= len(series_table(facts).rows) <= 8 * played_s
+    assert 4 * played_s <= len(build_series_table(facts).rows) <= 8 * played_s
 
 
 def test_clocks_that_miss_the_skips_are_found(monkeypatch):

@@ -15,12 +15,12 @@ from raw_run import Run
 from wording import pattern, with_grounds
 
 from ipchain.answers import queries
-from ipchain.answers.compose import draft_of
+from ipchain.answers.compose import build_draft
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import examine, load, load_text, parse, question_of, text_of
+from ipchain.scenario.loader import build_question, examine, load, load_text, parse, to_scenario_text
 from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
 
 WITHOUT_HUB = {"use-cases/office-joins", "governance/who-may-join"}
@@ -60,7 +60,7 @@ def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     assert judged(result, answer)[0] == judged(hub, central)[0] == []
     reading = Run(result)
     assert judge(reading, failure_of(result))[1:] == ([], [])
-    for reply in draft_of(RunFacts(result)).replies:
+    for reply in build_draft(RunFacts(result)).replies:
         assert judge(reading, (reply.question, reply.answer)).false == judge(reading, reply.because).false == []
     assert cause.value == other.value
     assert own.kind == "metric" or (cause.finding == "same") == (own.value == other.value)
@@ -69,7 +69,7 @@ def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
 
 def as_central_database(name, **changes):
     """The story on one hub, without the steps and faults that only several ledgers have."""
-    text = text_of(load(name))
+    text = to_scenario_text(load(name))
     tree = yaml.load(text.source, yaml.BaseLoader)
     tree = {key: tree[key] for key in tree.keys() - {"ledgers", "links", "variants", "compare", "expect", "ask"}}
     for key in tree.keys() & {"steps", "faults"}:
@@ -160,7 +160,7 @@ def test_a_story_that_no_hub_can_play_says_so():
     """Where the command line makes it so, the change goes, and nothing is said of a central database."""
     scenario = load("customs-asks", overrides=("steps.at-once.query.latest=yes",))
     with pytest.raises(ScenarioError, match="'central=DE' cannot be played"):
-        question_of({"outcome": "at-once", "but_for": ["central=DE"]}, scenario)
+        build_question({"outcome": "at-once", "but_for": ["central=DE"]}, scenario)
     assert "central=DE" in load("customs-asks").ask[0].but_for
     assert "central=DE" not in scenario.ask[0].but_for
 
@@ -176,11 +176,11 @@ def test_a_planted_wrong_day_of_a_retroactive_end_is_found(monkeypatch):
     result = played("goods-at-customs")
     assert judged(result)[0] == []
 
-    def wrong(facts, issue, right=queries._earlier_end):
+    def wrong(facts, issue, right=queries._describe_retroactive_end):
         said = right(facts, issue)
         return legal_clause(said.key, **{**said.facts, "day": format_date(facts.day)})
 
-    monkeypatch.setattr(queries, "_earlier_end", wrong)
+    monkeypatch.setattr(queries, "_describe_retroactive_end", wrong)
     assert any("asked-retroactive" in one for one in judged(result)[0])
 
 

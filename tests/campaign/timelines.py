@@ -12,10 +12,10 @@ from timeline_oracle import find_disagreements
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
-from ipchain.search.fuzz.campaign import LEDGERS, schedule_of
+from ipchain.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
 from ipchain.trace import FaultBegan
 
-TARGETS = (*MODELS, LEDGERS)
+TARGETS = (*MODELS, LEDGERS_TARGET)
 
 
 def main(count, first=0):
@@ -23,7 +23,7 @@ def main(count, first=0):
     for number in range(first, first + count):
         seed, turn = divmod(number, len(TARGETS))
         target = TARGETS[turn]
-        has_byzantine = seed % 3 == 2 and target != LEDGERS
+        has_byzantine = seed % 3 == 2 and target != LEDGERS_TARGET
         result = run(schedule_of(target, seed, liars=has_byzantine), keep_messages=False, measured=False)
         faults += len(result.trace.only(FaultBegan))
         if disagreements := find_disagreements(result):

@@ -31,14 +31,14 @@ from legal_properties import clauses_of, wrong_in
 from msgspec.structs import replace
 from raw_run import Run
 
-from ipchain.answers.causes import but_for
-from ipchain.answers.compose import answer_of, draft_of
+from ipchain.answers.causes import find_listed_causes
+from ipchain.answers.compose import build_answer, build_draft
 from ipchain.answers.replies import reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.files import shipped
-from ipchain.scenario.loader import cells_of, load
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.files import find_shipped_folder
+from ipchain.scenario.loader import load, load_all_cells
 
 NUMBERS = set(range(1, 29))
 MOST_SECONDS = 5
@@ -55,7 +55,7 @@ class Row(NamedTuple):
 
 def rows():
     """The numbered rows of the index."""
-    index = (shipped("scenarios") / "README.md").read_text(encoding="utf-8")
+    index = (find_shipped_folder("scenarios") / "README.md").read_text(encoding="utf-8")
     return sorted(Row(int(number), *rest) for number, *rest in _ROW.findall(index))
 
 
@@ -64,20 +64,20 @@ def answer_to(result, *changes):
     facts = RunFacts(result)
     questions = (
         replace(one, but_for=tuple(change for change in one.but_for if change in changes))
-        for one in questions_of(result.scenario)
+        for one in list_questions(result.scenario)
     )
-    return answer_of(facts, [but_for(facts, one, reply_to(facts, one)) for one in questions])
+    return build_answer(facts, [find_listed_causes(facts, one, reply_to(facts, one)) for one in questions])
 
 
 def failure_of(result):
     """The sentences that come before the question, with their keys and facts."""
-    told = draft_of(RunFacts(result)).failure
+    told = build_draft(RunFacts(result)).failure
     return tuple(filter(None, (told.first, told.more))) if told else ()
 
 
 def central_of(result):
     """The change under `but_for` that plays a central database, if there is one."""
-    changes = (change for question in questions_of(result.scenario) for change in question.but_for)
+    changes = (change for question in list_questions(result.scenario) for change in question.but_for)
     return next((change for change in changes if change.startswith("central=")), None)
 
 
@@ -91,7 +91,7 @@ def judged(result, answer=None):
     facts, model, seen = RunFacts(result), Model(result), Counter()
     answers = [(part, answer_to(part)) for part in result.parts.values()] or [(result, answer or answer_to(result))]
     wrong = [one for pair in answers for one in falsehoods(*pair)]
-    for question, reply in zip(questions_of(result.scenario), draft_of(facts).replies, strict=True):
+    for question, reply in zip(list_questions(result.scenario), build_draft(facts).replies, strict=True):
         wrong += wrong_in(model, question, reply, seen)
     if facts.split is None:
         wrong += contradicted(model, clauses_of(facts), seen)
@@ -106,7 +106,7 @@ def judged_first(result):
     reading, line = Run(result), failure_of(result)
     count, unjudged, false = judge(reading, line)
     noticed = {". ".join(other): bool(judge(reading, other).false) for other in changed(reading, line)}
-    for question, reply in zip(questions_of(result.scenario), draft_of(RunFacts(result)).replies, strict=True):
+    for question, reply in zip(list_questions(result.scenario), build_draft(RunFacts(result)).replies, strict=True):
         seen = Counter()
 
         def is_true(answer, question=question, reply=reply, seen=seen):
@@ -138,7 +138,7 @@ def main():
     totals, passed = Counter(), []
     print("No. | Scenario | s | first | changed | legal | First line | Central database\n" + " | ".join(["---"] * 8))
     for row in (row for row in rows() if row.number in asked.only):
-        runs = [played(cell) for cell in cells_of(load(row.name))]
+        runs = [played(cell) for cell in load_all_cells(load(row.name))]
         result, answer, _ = next((one for one in runs if one[1].register != "whole"), runs[0])
         seconds, (wrong, legal) = max(one[2] for one in runs), judged(result, answer)
         first, noticed = judged_first(result)

@@ -46,7 +46,7 @@ from ipchain.identity.roster import Roster
 from ipchain.node.wire.fields import FIELDS, Code, Fields, Flag, Many, Number, Octets
 from ipchain.node.wire.frame import HEADER_BYTES, LEAST_FRAME_BYTES, MAGIC, unpack
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.kinds import kinds_of
+from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.mempool import Mempool
@@ -205,7 +205,7 @@ class Target:
     def __init__(self, protocol):
         self.wire = WireHarness(protocol)
         self.protocol = protocol
-        self.kinds = kinds_of(protocol)
+        self.kinds = list_message_kinds(protocol)
         self.samples = [name for name, message in SAMPLES.items() if KIND_OF[type(message)] in self.kinds]
         self.frames = {name: frame_of(name) for name in self.samples}
         self.settle()

@@ -5,20 +5,20 @@ python tests/campaign/witness.py [NAME ...]
 
 import sys
 
-from ipchain.answers.compose import draft_of
+from ipchain.answers.compose import build_draft
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 
 
 def main(names):
     false_alarms = 0
-    for name in names or [name for name, _ in shipped_scenarios() if not name.startswith("comparisons/")]:
+    for name in names or [name for name, _ in list_shipped_scenarios() if not name.startswith("comparisons/")]:
         facts = RunFacts(run(load(name, overrides=("witness={every: 50 ms}", "built_in=on")), keep_messages=False))
         (verdict,) = (one for one in facts.result.verdicts if one.id == "witness-agrees" and one.built_in)
-        register = draft_of(facts).register
+        register = build_draft(facts).register
         has_failed = any(part.split or part.lost or part.taken_back for part in facts.parts.values() or (facts,))
         false_alarms += verdict.finding is Finding.DOES_NOT_HOLD and not has_failed
         print(f"{name:44} {register:8} {verdict.finding.value:14} {verdict.observed}", flush=True)

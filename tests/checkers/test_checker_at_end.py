@@ -5,7 +5,7 @@ from wording import wording
 from ipchain.checkers.expectations.at_end import AtEndChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.sections.expectations import AtEnd, Expectation
 from ipchain.trace import RegisterShown
 
@@ -13,7 +13,9 @@ HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TEST
 STATUSES = (("EM", "registered"), ("AU", "published"))
 
 
-NAMES = Names(parties={"aurora": "Aurora Foods", "borealis": "Borealis Trading (invented)", "daintree": "Daintree"})
+NAMES = DisplayNames(
+    parties={"aurora": "Aurora Foods", "borealis": "Borealis Trading (invented)", "daintree": "Daintree"}
+)
 
 
 def register(office, owners=AURORA, licensees=(), statuses=STATUSES, right="mark"):

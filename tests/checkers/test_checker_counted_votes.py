@@ -3,7 +3,7 @@
 import pytest
 from made_events import AURORA, block, executed, filing, sale, started, tally_of
 
-from ipchain.checkers.consensus.counted_votes import ChainVotes, CommitVotes, Hub, LapSignatures, Terms
+from ipchain.checkers.consensus.counted_votes import ChainVotes, CommitVotes, HubVotes, LapSignatures, RaftTerms
 from ipchain.checkers.consensus.safety import NoFinalWithoutQuorum
 from ipchain.checkers.consensus.voters import Voters
 from ipchain.checkers.second_reading.title import OneOwner
@@ -78,16 +78,16 @@ def test_under_authority_an_office_that_crashed_in_its_turn_may_have_signed():
 def test_under_raft_a_counted_office_has_been_in_the_term_or_crashed_before_it_could_say_so():
     two = [RoundEntered(office, 2, None, "") for office in ("AU", "CN")]
     restart, later = started("EM", again=True), RoundEntered("EM", 3, None, "")
-    assert observed("raft", Terms(), *two, counted(round_=2)) == EM_DID_NOT
-    assert observed("raft", Terms(), *two, later, restart, counted(round_=2)) == EM_DID_NOT
-    assert observed("raft", Terms(), *two, restart, counted(round_=2)) is None
-    assert observed("raft", Terms(), *two, restart, later, counted(round_=2)) is None
+    assert observed("raft", RaftTerms(), *two, counted(round_=2)) == EM_DID_NOT
+    assert observed("raft", RaftTerms(), *two, later, restart, counted(round_=2)) == EM_DID_NOT
+    assert observed("raft", RaftTerms(), *two, restart, counted(round_=2)) is None
+    assert observed("raft", RaftTerms(), *two, restart, later, counted(round_=2)) is None
 
 
 def test_only_the_hub_seals():
     first = (LeaderChosen("AU", 0), counted(("AU",), 0))
-    assert observed("hub", Hub(), *first, block("CN", 1, certified_by=("AU",))) is None
-    assert observed("hub", Hub(), *first, block("CN", 1, certified_by=("EM",))) == EM_DID_NOT
+    assert observed("hub", HubVotes(), *first, block("CN", 1, certified_by=("AU",))) is None
+    assert observed("hub", HubVotes(), *first, block("CN", 1, certified_by=("EM",))) == EM_DID_NOT
 
 
 def test_the_finding_names_why_enough_names_are_no_quorum():

@@ -9,11 +9,16 @@ import pytest
 from msgspec.structs import replace as changed
 from wording import wording
 
-from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots, result, settled
+from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots, count_result, find_certain_result
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.experiment.runner import run
 from ipchain.governance import council
 from ipchain.governance.constitution import (
@@ -22,34 +27,34 @@ from ipchain.governance.constitution import (
     OneOfficeOneVote,
     TwoChamber,
     Weighted,
-    electorate_of,
+    build_electorate,
 )
 from ipchain.governance.council import Council
-from ipchain.governance.electorate import Chamber, Electorate, Rule, one_each, votes
+from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each, votes
 from ipchain.governance.motions import ReadmitOffice, SuspendOffice, Upgrade
-from ipchain.governance.tally import certain_outcome, outcome_of
+from ipchain.governance.tally import decide_outcome, find_certain_outcome
 from ipchain.governance.voting_record import cast
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.office.state import State
 from ipchain.rights.register import Registers
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.votes import ballots, proposal
+from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
 
-A, B, C, D = OFFICES = office_codes(4)
+A, B, C, D = OFFICES = generate_office_codes(4)
 NAME = DecisionsFollowFromBallots.name
 SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}
 
 STEPS = (
-    proposal("out", A, SuspendOffice(D), 5 * SECOND, 20 * SECOND),
-    ballots("out-1", "out", ((A, "yes"), (B, "yes")), 7 * SECOND),
-    ballots("out-2", "out", ((B, "yes"), (D, "no")), 10 * SECOND),
-    ballots("out-3", "out", ((C, "yes"),), 13 * SECOND),
-    proposal("tired", B, Upgrade("2"), 30 * SECOND, 10 * SECOND),
-    ballots("tired-1", "tired", ((A, "yes"), (B, "yes")), 32 * SECOND),
-    ballots("tired-2", "tired", ((C, "yes"),), 40 * SECOND - 10 * MILLISECOND),
-    proposal("back", D, ReadmitOffice(D), 60 * SECOND, 20 * SECOND),
-    ballots("back-1", "back", ((A, "yes"), (B, "yes"), (C, "yes"), (D, "yes")), 62 * SECOND),
+    build_proposal_step("out", A, SuspendOffice(D), 5 * SECOND, 20 * SECOND),
+    build_vote_step("out-1", "out", ((A, "yes"), (B, "yes")), 7 * SECOND),
+    build_vote_step("out-2", "out", ((B, "yes"), (D, "no")), 10 * SECOND),
+    build_vote_step("out-3", "out", ((C, "yes"),), 13 * SECOND),
+    build_proposal_step("tired", B, Upgrade("2"), 30 * SECOND, 10 * SECOND),
+    build_vote_step("tired-1", "tired", ((A, "yes"), (B, "yes")), 32 * SECOND),
+    build_vote_step("tired-2", "tired", ((C, "yes"),), 40 * SECOND - 10 * MILLISECOND),
+    build_proposal_step("back", D, ReadmitOffice(D), 60 * SECOND, 20 * SECOND),
+    build_vote_step("back-1", "back", ((A, "yes"), (B, "yes"), (C, "yes"), (D, "yes")), 62 * SECOND),
 )
 """Three of four are needed: `out` is adopted by its fourth ballot, `back` by its third.
 
@@ -58,14 +63,14 @@ STEPS = (
 
 
 def play(model="raft", steps=STEPS, **how):
-    scenario = generated_scenario(
+    scenario = generate_scenario(
         SETTINGS[model],
         OFFICES,
-        uniform_network(40 * MILLISECOND, disk_us=2_000),
+        build_uniform_network(40 * MILLISECOND, disk_us=2_000),
         seed=3,
         duration_us=150 * SECOND,
         steps=steps,
-        load=(filings(Fraction(1, 2), OFFICES, 0, 80 * SECOND),),
+        load=(build_filing_load(Fraction(1, 2), OFFICES, 0, 80 * SECOND),),
     )
     return run(scenario, **how)
 
@@ -174,9 +179,9 @@ def decided_by_the_last_ballot_only(monkeypatch):
     from ipchain.governance import voting_record as record
 
     def patient(electorate, choices):
-        return certain_outcome(electorate, choices) if len(choices) == len(electorate.entitled) else None
+        return find_certain_outcome(electorate, choices) if len(choices) == len(electorate.entitled) else None
 
-    monkeypatch.setattr(record, "certain_outcome", patient)
+    monkeypatch.setattr(record, "find_certain_outcome", patient)
 
 
 def suspended_offices_write(monkeypatch):
@@ -246,7 +251,7 @@ class Late(Council):
         due = tuple(one for one in held.adopted if one.from_height == height)
         self._become(replace(self._now, adopted=(*held.adopted, *self._now.adopted)))
         for one in due:
-            standing, enacted = council._enacted(self._now, one)
+            standing, enacted = council._enact(self._now, one)
             self._become(standing)
             happened = (*happened, enacted)
         return happened
@@ -405,7 +410,7 @@ MODELS = [
     OneOfficeOneVote(),
     Weighted(votes({"QM": 3, "QN": 1, "QP": 1, "QX": 0})),
     TwoChamber(
-        Chamber("first", one_each(("QM", "QN"))),
+        Chamber("first", assign_one_vote_each(("QM", "QN"))),
         Chamber("second", votes({"QN": 2, "QP": 1, "QX": 5}), Fraction(1, 2), more_than=True),
     ),
     LeadOffice("QN"),
@@ -420,15 +425,15 @@ QUOTAS = ((Fraction(1, 3), False), (Fraction(1, 2), True), (Fraction(2, 3), Fals
 @pytest.mark.parametrize("veto", [(), ("QM",), ("QM", "QN")])
 def test_both_counts_agree_on_every_set_of_ballots(model, of, veto):
     for quota, more in QUOTAS:
-        electorate = electorate_of(Constitution(FOUR, model, Rule(quota, of, more, veto)), "upgrade")
+        electorate = build_electorate(Constitution(FOUR, model, Rule(quota, of, more, veto)), "upgrade")
         for choices in product(("yes", "no", "abstain", None), repeat=4):
             cast_by = {
                 office: choice
                 for office, choice in zip(FOUR, choices, strict=True)
                 if choice and office in electorate.entitled
             }
-            assert result(electorate, cast_by) == outcome_of(electorate, cast_by)
-            assert settled(electorate, cast_by) == (certain_outcome(electorate, cast_by) or "")
+            assert count_result(electorate, cast_by) == decide_outcome(electorate, cast_by)
+            assert find_certain_result(electorate, cast_by) == (find_certain_outcome(electorate, cast_by) or "")
 
 
 # ---- the other guarantees know the verbs --------------------------------------------------------
@@ -436,7 +441,7 @@ def test_both_counts_agree_on_every_set_of_ballots(model, of, veto):
 
 def namesakes(field=None, value=None):
     """Findings on a run in which a motion is called like a right; the entries of governance may be altered."""
-    from ipchain.checkers.judge import checkers_for
+    from ipchain.checkers.judge import build_checkers
     from ipchain.rights.legal_profile import Kind
     from ipchain.scenario.sections.steps import Register, Step
     from ipchain.simulation.world import SimulatedWorld
@@ -445,19 +450,19 @@ def namesakes(field=None, value=None):
     again = Step(
         "again", "register", Register("other", Kind.TRADE_MARK, A, "anna"), 9 * SECOND, None, "final", "", "", 0
     )
-    motion = proposal("mark", A, Upgrade("2"), 4 * SECOND)
-    vote = ballots("vote", "mark", ((A, "yes"), (B, "no")), 6 * SECOND)
-    scenario = generated_scenario(
+    motion = build_proposal_step("mark", A, Upgrade("2"), 4 * SECOND)
+    vote = build_vote_step("vote", "mark", ((A, "yes"), (B, "no")), 6 * SECOND)
+    scenario = generate_scenario(
         SETTINGS["raft"],
         OFFICES,
-        uniform_network(MILLISECOND),
+        build_uniform_network(MILLISECOND),
         seed=1,
         duration_us=140 * SECOND,
         steps=(filed, motion, vote, again),
     )
     world = SimulatedWorld(scenario)
     world.run()
-    checkers = checkers_for(scenario, world.verifier)
+    checkers = build_checkers(scenario, world.verifier)
     for now, event in world.trace:
         altered = field is not None and type(event) is EntryExecuted and event.verb == "vote"
         shown = changed(event, **{field: value}) if altered else event

@@ -53,13 +53,13 @@ def finding(act, day, law):
 def test_a_register_that_is_one_day_off_is_caught(act, after, law, monkeypatch):
     day = LAST_DAYS[act][LAWS.index(law)] + timedelta(days=after)
     assert finding(act, day, law) is Finding.HOLDS
-    honest, wrong = register.read, -1 if after else 1
+    honest, wrong = register.parse_entry, -1 if after else 1
 
     def misread(entry):
         parsed = honest(entry)
         return replace(parsed, legal_date=parsed.legal_date + wrong * (parsed.reference == "asked"))
 
-    monkeypatch.setattr(register, "read", misread)
+    monkeypatch.setattr(register, "parse_entry", misread)
     assert finding(act, day, law) is Finding.DOES_NOT_HOLD
 
 

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from made_events import ended, fault, step, watch
 from wording import wording
 
-from ipchain.checkers.expectations.limit import LimitChecker, is_within
+from ipchain.checkers.expectations.limit import LimitChecker, is_within_bounds
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Expectation, Limit
@@ -146,7 +146,7 @@ def test_figures_are_told_in_the_unit_of_their_metric(limit, words):
 @pytest.mark.slow
 @given(st.fractions(), st.fractions(), st.booleans())
 def test_a_bound_is_met_exactly_when_arithmetic_says_so(value, bound, included):
-    above = is_within(value, bound, None, low_included=included, high_included=True)
+    above = is_within_bounds(value, bound, None, low_included=included, high_included=True)
     assert above == (value >= bound if included else value > bound)
-    under = is_within(value, None, bound, low_included=True, high_included=included)
+    under = is_within_bounds(value, None, bound, low_included=True, high_included=included)
     assert under == (value <= bound if included else value < bound)

@@ -130,6 +130,6 @@ def test_a_game_too_large_to_count_is_not_tested_instead_of_guessed(monkeypatch)
     def endless(*_):
         raise GameTooLarge(128, 20, 3_000_000, 2_000_000)
 
-    monkeypatch.setattr(power, "power_facts", endless)
+    monkeypatch.setattr(power, "compute_power_facts", endless)
     found = judged(scenario(EQUAL), Power(veto_players=()))
     assert (found.finding, found.checks) == (UNTESTED, 0)

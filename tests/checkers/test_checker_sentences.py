@@ -6,11 +6,16 @@ import pytest
 from wording import wording
 
 import ipchain.checkers
-from ipchain.checkers.judge import GUARANTEES
+from ipchain.checkers.guarantee_catalogue import GUARANTEES
 from ipchain.checkers.verdict import observation_sentence
-from ipchain.scenario.completing.requirements import promise_of
-from ipchain.sentences.amounts import figure, number, readable, share
-from ipchain.sentences.catalogue import section
+from ipchain.scenario.completing.requirements import describe_guarantee
+from ipchain.sentences.amounts import (
+    format_as_percentage,
+    format_metric_value,
+    format_readable_time,
+    format_truncated_number,
+)
+from ipchain.sentences.catalogue import load_section
 
 
 @pytest.mark.parametrize(
@@ -29,15 +34,15 @@ from ipchain.sentences.catalogue import section
     ],
 )
 def test_times_are_told_in_readable_units(time_us, words):
-    assert readable(time_us) == words
+    assert format_readable_time(time_us) == words
 
 
 def test_shares_and_numbers_are_cut_off_and_never_rounded_up():
-    assert share(Fraction(9_999, 10_001)) == "99.98 %"
-    assert share(Fraction(1)) == "100 %"
-    assert number(Fraction(22, 7)) == "3.142"
-    assert number(Fraction(-1, 2)) == "-0.5"
-    assert figure(Fraction(1), "entries") == "1 entry"
+    assert format_as_percentage(Fraction(9_999, 10_001)) == "99.98 %"
+    assert format_as_percentage(Fraction(1)) == "100 %"
+    assert format_truncated_number(Fraction(22, 7)) == "3.142"
+    assert format_truncated_number(Fraction(-1, 2)) == "-0.5"
+    assert format_metric_value(Fraction(1), "entries") == "1 entry"
 
 
 def test_owners_and_lists_are_worded():
@@ -55,15 +60,15 @@ def test_one_check_is_one_check():
 
 def test_every_guarantee_has_its_sentence():
     for name in GUARANTEES:
-        assert promise_of(name).endswith(".")
+        assert describe_guarantee(name).endswith(".")
 
 
 def test_every_sentence_is_used_and_every_used_one_exists():
     """A key is written out in the code, or begins with a part that is."""
     code = "".join(path.read_text() for path in Path(ipchain.checkers.__file__).parent.rglob("*.py"))
     quoted = set(re.findall(r'f?"([a-z_-]+(?:[.:][a-z_-]+)*[.:]?)(?:"|\{)', code))
-    for key in section("en", "observed"):
+    for key in load_section("en", "observed"):
         assert key in quoted or any(key.startswith(part) for part in quoted if part.endswith((".", ":"))), key
     for part in quoted:
         if "." in part and not part.endswith(".") and part.split(".")[0] in {"limit", "agree", "signed", "quorum"}:
-            assert part in section("en", "observed"), part
+            assert part in load_section("en", "observed"), part

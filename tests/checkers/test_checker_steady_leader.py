@@ -7,10 +7,10 @@ from made_events import block, watch
 
 from ipchain.checkers.consensus.accusations import HonestProofsHold
 from ipchain.checkers.consensus.hotstuff_rules import HotStuffOrder
-from ipchain.checkers.consensus.steady_leader import QUIET, SteadyLeader
+from ipchain.checkers.consensus.steady_leader import CALM_AFTER_TIMEOUTS, SteadyLeader
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
-from ipchain.experiment.generated_scenarios import generated_scenario, uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network, generate_scenario
 from ipchain.names import HOUR
 from ipchain.scenario.sections.faults import Crash, Fault
 from ipchain.trace import (
@@ -39,7 +39,7 @@ def breaks(model, *records, **changes):
     crash = Fault("crash", "crash", Crash(("QN",)), 0, None, 1, "", 0)
     settings = replace(MODELS[model].settings(), **changes)
     checker = SteadyLeader(
-        generated_scenario(settings, OFFICES, uniform_network(1), seed=1, duration_us=1, faults=(crash,))
+        generate_scenario(settings, OFFICES, build_uniform_network(1), seed=1, duration_us=1, faults=(crash,))
     )
     watch(checker, records)
     return checker.tally.breach is not None
@@ -47,7 +47,7 @@ def breaks(model, *records, **changes):
 
 @pytest.mark.parametrize("model", GIVES_UP)
 def test_a_fault_or_a_change_of_members_excuses_for_a_while(model):
-    quiet_us = QUIET * MODELS[model].message_table.leader_timeout_us(MODELS[model].settings())
+    quiet_us = CALM_AFTER_TIMEOUTS * MODELS[model].message_table.leader_timeout_us(MODELS[model].settings())
     fault = ((0, FaultBegan("loss", "lose", ("QN",))), (HOUR, FaultEnded("loss")))
     members = (HOUR, DecisionEnacted("QN", 2, "out", "expel-office", "QM"))
 

@@ -23,12 +23,12 @@ def seconds(windows):
 def test_faults_that_overlap_or_meet_count_as_one():
     timeline = seen(*fault("a", 10, 30), *fault("b", 20, 40), *fault("c", 40, 50), *fault("d", 70, 80))
     assert seconds(timeline.faults(END)) == [(10, 50), (70, 80)]
-    assert timeline.last_fault_end() == 80 * SECOND
+    assert timeline.find_last_fault_end() == 80 * SECOND
 
 
 def test_a_fault_that_never_ends_lasts_to_the_end_and_its_last_moment():
     assert seen(*fault("a", 10, None)).faults(END) == ((10 * SECOND, END + 1),)
-    assert seen(*fault("a", 10, None)).last_fault_end() is None
+    assert seen(*fault("a", 10, None)).find_last_fault_end() is None
 
 
 def test_a_step_lasts_from_due_to_decided_and_load_requests_are_no_steps():

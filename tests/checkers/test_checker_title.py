@@ -5,9 +5,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 from made_events import AURORA, BOREALIS, HALVES, executed, filing, licence, sale, tally_of
 
-from ipchain.checkers.second_reading.shares import by_party, is_whole
+from ipchain.checkers.second_reading.shares import is_whole_title, sum_shares_by_party
 from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.rights.title import sole_title, transferred
+from ipchain.rights.title import sole_title, transfer_share
 
 FILED = executed(filing(), AURORA)
 
@@ -112,7 +112,7 @@ def test_whatever_is_bought_and_sold_by_the_rules_holds(deals):
     events = [FILED]
     for number, (seller, buyer, sixths) in enumerate(deals, 2):
         share = Fraction(sixths, 6)
-        moved = transferred(title, seller, buyer, share) if seller != buyer else None
+        moved = transfer_share(title, seller, buyer, share) if seller != buyer else None
         outcome = "refused" if moved is None else "final"
         title = moved or title
         act = sale(seller, buyer, share=(share.numerator, share.denominator))
@@ -124,5 +124,5 @@ def test_whatever_is_bought_and_sold_by_the_rules_holds(deals):
 @given(st.lists(st.tuples(st.sampled_from(PARTIES), st.integers(-2, 9), st.integers(1, 9)), min_size=1, max_size=4))
 def test_a_whole_is_what_fractions_say(owners):
     shares = [Fraction(part, whole) for _, part, whole in owners]
-    assert is_whole(tuple(owners)) == (sum(shares) == 1 and min(shares) > 0)
-    assert sum(by_party(tuple(owners)).values()) == sum(shares)
+    assert is_whole_title(tuple(owners)) == (sum(shares) == 1 and min(shares) > 0)
+    assert sum(sum_shares_by_party(tuple(owners)).values()) == sum(shares)

@@ -36,7 +36,7 @@ def reports(**last):
 
 @pytest.mark.parametrize("remembered", [0, 4096])
 def test_every_copy_counts_as_a_check(remembered, monkeypatch):
-    monkeypatch.setattr(entry_copies, "REMEMBERED", remembered)
+    monkeypatch.setattr(entry_copies, "MAX_CACHED_ENTRIES", remembered)
     assert verdicts(reports() * 1_000) == [(Finding.HOLDS, 3_000)] * 2
 
 

@@ -1,17 +1,17 @@
-"""`FirstShown` answers like a dictionary, in whatever order the places come."""
+"""`FirstReports` answers like a dictionary, in whatever order the places come."""
 
 import random
 
 from ipchain.checkers import first_shown
-from ipchain.checkers.first_shown import FirstShown
+from ipchain.checkers.first_shown import FirstReports
 from ipchain.trace import RunEnded
 
 
 def test_it_finds_every_record_and_no_other(monkeypatch):
-    monkeypatch.setattr(first_shown, "NEWEST", 4)
+    monkeypatch.setattr(first_shown, "MAX_UNPACKED_RECORDS", 4)
     draw = random.Random(1)
     places = [-1, 1 << 70, *(step + draw.randrange(-20, 20) for step in range(0, 600, 2))]
-    shown, expected = FirstShown(), {}
+    shown, expected = FirstReports(), {}
 
     for now, place in enumerate(places):
         assert shown[place] == expected.get(place)

@@ -7,10 +7,11 @@ from tempfile import TemporaryDirectory
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.judge import GUARANTEES, checkers_for, overall, show_events, show_messages, watcher
+from ipchain.checkers.guarantee_catalogue import GUARANTEES
+from ipchain.checkers.judge import build_checkers, build_listeners, combine_verdicts, show_events, show_messages
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.identity.keys import IdealSignatures
-from ipchain.scenario.completing.guarantees import built_in_guarantees
+from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.loader import load
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import (
@@ -97,8 +98,8 @@ def played(model):
 
 def judged(scenario, verifier, records):
     """The verdicts by id. Checkers that watch the run and those that read it afterwards must agree."""
-    checkers, afterwards = checkers_for(scenario, verifier), checkers_for(scenario, verifier)
-    shown = Trace((watcher(checkers),))
+    checkers, afterwards = build_checkers(scenario, verifier), build_checkers(scenario, verifier)
+    shown = Trace((build_listeners(checkers),))
     for now, event in records:
         (shown.record_message if type(event) in {Sent, Lost} else shown.record)(now, event)
     show_messages(checkers, records)
@@ -120,9 +121,9 @@ def test_a_sound_run_holds_everywhere(model):
     scenario, verifier, records = played(model)
     verdicts = judged(scenario, verifier, records)
     assert {verdict.finding for verdict in verdicts.values()} == {HOLDS}
-    assert set(built_in_guarantees(scenario)) <= set(verdicts)
+    assert set(list_built_in_guarantees(scenario)) <= set(verdicts)
     assert all(verdict.checks > 0 for verdict in verdicts.values())
-    assert overall(verdicts.values()) is HOLDS
+    assert combine_verdicts(verdicts.values()) is HOLDS
 
 
 def test_written_checks_come_first_and_a_named_guarantee_is_judged_once():
@@ -131,7 +132,7 @@ def test_written_checks_come_first_and_a_named_guarantee_is_judged_once():
     assert list(verdicts)[:3] == ["sold", "one-owner", "cheap"]
     assert verdicts["one-owner"].why == "the writer says so"
     assert not verdicts["one-owner"].built_in
-    assert sorted(verdicts) == sorted({"sold", "cheap", *built_in_guarantees(scenario)})
+    assert sorted(verdicts) == sorted({"sold", "cheap", *list_built_in_guarantees(scenario)})
     assert all(verdict.required.endswith(".") for verdict in verdicts.values())
 
 
@@ -243,7 +244,7 @@ def test_a_trace_that_breaks_a_rule_of_tendermint_is_caught(plant):
 
 def test_where_no_rules_can_be_followed_a_scenario_that_asks_for_them_is_told_so():
     scenario, _, _ = played("hub")
-    assert "protocol-rules" not in built_in_guarantees(scenario)
+    assert "protocol-rules" not in list_built_in_guarantees(scenario)
     assert GUARANTEES["protocol-rules"](scenario, None).tally.untested.endswith("follow the rules of hub")
 
 
@@ -268,7 +269,7 @@ def test_a_trace_cut_off_in_the_middle_holds_nothing():
     scenario, verifier, records = played("raft")
     verdicts = judged(scenario, verifier, records[: len(records) // 2])
     assert HOLDS not in {verdict.finding for verdict in verdicts.values() if verdict.kind != "outcome"}
-    assert overall(verdicts.values()) is UNTESTED
+    assert combine_verdicts(verdicts.values()) is UNTESTED
 
 
 def found(finding, *, severity="must", built_in=False, checks=1):
@@ -276,30 +277,30 @@ def found(finding, *, severity="must", built_in=False, checks=1):
 
 
 def test_one_break_decides_and_one_untested_check_is_next():
-    assert overall([found(HOLDS), found(BROKEN), found(UNTESTED)]) is BROKEN
-    assert overall([found(HOLDS), found(UNTESTED)]) is UNTESTED
-    assert overall([found(HOLDS)]) is HOLDS
-    assert overall([]) is UNTESTED
+    assert combine_verdicts([found(HOLDS), found(BROKEN), found(UNTESTED)]) is BROKEN
+    assert combine_verdicts([found(HOLDS), found(UNTESTED)]) is UNTESTED
+    assert combine_verdicts([found(HOLDS)]) is HOLDS
+    assert combine_verdicts([]) is UNTESTED
 
 
 def test_what_should_hold_counts_only_when_strict():
     mixed = [found(HOLDS), found(BROKEN, severity="should")]
-    assert overall(mixed) is HOLDS
-    assert overall(mixed, strict=True) is BROKEN
+    assert combine_verdicts(mixed) is HOLDS
+    assert combine_verdicts(mixed, strict=True) is BROKEN
 
 
 def test_a_built_in_guarantee_with_nothing_to_check_changes_nothing():
     idle = found(UNTESTED, built_in=True, checks=0)
-    assert overall([found(HOLDS), idle]) is HOLDS
-    assert overall([idle]) is UNTESTED
-    assert overall([found(HOLDS), found(UNTESTED, built_in=True, checks=7)]) is UNTESTED
-    assert overall([found(HOLDS), found(BROKEN, built_in=True)]) is BROKEN
+    assert combine_verdicts([found(HOLDS), idle]) is HOLDS
+    assert combine_verdicts([idle]) is UNTESTED
+    assert combine_verdicts([found(HOLDS), found(UNTESTED, built_in=True, checks=7)]) is UNTESTED
+    assert combine_verdicts([found(HOLDS), found(BROKEN, built_in=True)]) is BROKEN
 
 
 def test_without_built_in_only_the_written_checks_are_judged(tmp_path):
     path = tmp_path / "bare.ipchain.yaml"
     path.write_text(STORY.replace("MODEL", "raft") + "built_in: off\n")
-    checkers = checkers_for(load(path), IdealSignatures("x"))
+    checkers = build_checkers(load(path), IdealSignatures("x"))
     assert [checker.id for checker in checkers] == ["sold", "one-owner", "cheap"]
 
 
@@ -315,7 +316,7 @@ def test_an_event_goes_only_to_those_who_watch_it():
             self.seen.append(event)
 
     spy = Spy()
-    trace = Trace((watcher((spy,)),))
+    trace = Trace((build_listeners((spy,)),))
     trace.record(1, VoteCast("EM", "election", 1, 0, "EM"))
     trace.record(2, LeaderChosen("EM", 1))
     assert [type(event) for event in spy.seen] == [VoteCast]

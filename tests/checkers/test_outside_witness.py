@@ -7,15 +7,15 @@ from functools import cache
 import pytest
 
 import ipchain
-from ipchain.answers.compose import draft_of
+from ipchain.answers.compose import build_draft
 from ipchain.answers.replies import reply_to
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.metrics.witness import History
+from ipchain.metrics.witness import LedgerHistory
 from ipchain.names import SECOND
-from ipchain.node.keys.consortium import consortium_of
+from ipchain.node.keys.consortium import build_consortium
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.witness import Witness
@@ -91,14 +91,14 @@ def test_a_joint_rewrite_is_noticed_at_the_next_look(model):
 def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
     """The run is shifted against the looks, in 200 phases."""
     facts, phases = rewritten(model), 200
-    records = facts.trace.only(*History.watches)
+    records = facts.trace.only(*LedgerHistory.watches)
     entry = facts.requests["sale"].entry.entry
     age = facts.taken_back[entry] - facts.requests["sale"].decided_us
     assert 17 * SECOND < age < 20 * SECOND
     for every in (15 * SECOND, 30 * SECOND, 60 * SECOND, 300 * SECOND):
         alarms = 0
         for phase in range(phases):
-            history = History(Witness(("EM",), every))
+            history = LedgerHistory(Witness(("EM",), every))
             for now, event in records:
                 history.observe(now + phase * every // phases, event)
             alarms += history.block_of[entry] in history.missed
@@ -151,7 +151,7 @@ def test_a_look_after_the_end_notices_a_rewrite_of_a_lone_database():
 @pytest.mark.parametrize("model", MODELS)
 def test_a_true_certificate_is_evidence_and_the_law_follows_the_rewritten_ledger(model):
     facts = rewritten(model)
-    lines = draft_of(facts).steps
+    lines = build_draft(facts).steps
 
     assert [lines[step][0].key for step in ("early", "late")] == ["line-evidence"] * 2
     assert (facts.outcome("late"), facts.results["late"].reason) == ("invalid", "differs-from-own-ledger")
@@ -234,4 +234,4 @@ def test_a_mistake_has_a_place_and_a_remedy(keys, code):
 
 def test_real_offices_refuse_it():
     with pytest.raises(UsageError, match="witness"):
-        consortium_of("network", read()[0], {})
+        build_consortium("network", read()[0], {})

@@ -7,14 +7,14 @@ from made_events import AURORA, executed, filing, licence, sale, tally_of
 from msgspec.structs import replace
 
 from ipchain.checkers.second_reading import refusals, tracker
-from ipchain.checkers.second_reading.record import Book
+from ipchain.checkers.second_reading.record import RecordBook
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.rights import actions, dealing, register
 from ipchain.rights.ruling import Refused
 from ipchain.scenario.loader import load, parse
-from ipchain.sentences.catalogue import language_of
+from ipchain.sentences.catalogue import parse_language
 
 STORY = """\
 ipchain: 1
@@ -39,8 +39,8 @@ def played(steps=PLEDGE, expect="", story=STORY):
 
 
 def test_each_entry_is_decoded_once_for_all_four_guarantees(monkeypatch):
-    decoded, decode = [], tracker.action_in
-    monkeypatch.setattr(tracker, "action_in", lambda content: decoded.append(content.kind) or decode(content))
+    decoded, decode = [], tracker.read_action
+    monkeypatch.setattr(tracker, "read_action", lambda content: decoded.append(content.kind) or decode(content))
     _, verdicts = played(expect="{id: due-dates, always: due-dates}")
 
     assert decoded == ["register", "register", "pledge"]
@@ -58,7 +58,7 @@ def test_an_act_that_it_does_not_know_makes_the_run_not_tested(monkeypatch, by):
 
     assert (result.finding, verdicts["register-rules"].finding) == (Finding.NOT_TESTED, Finding.NOT_TESTED)
     assert (said.facts["right"], said.facts["why"].key) == ("nova", "left.unknown-act")
-    assert "nova" in said.text(language_of("zh")) != said
+    assert "nova" in said.text(parse_language("zh")) != said
     assert played(steps, "{id: dates, always: due-dates}")[1]["dates"].observed == said
 
 
@@ -84,7 +84,7 @@ def test_the_refusal_of_a_court_s_order_is_judged(monkeypatch, verb, years):
 
 
 def test_a_refusal_that_it_cannot_judge_makes_the_guarantee_not_tested(monkeypatch):
-    monkeypatch.setattr(Book, "state_on", lambda *_: None)
+    monkeypatch.setattr(RecordBook, "state_on", lambda *_: None)
 
     assert ordered("unfreeze", 1).finding is Finding.NOT_TESTED
 
@@ -105,12 +105,12 @@ def test_a_right_that_was_split_off_keeps_its_periods(monkeypatch):
   - correct: {right: nova/2, at_office: EM}"""
     expect = "{id: dates, always: due-dates}"
     assert played(steps, expect)[1]["dates"].finding is Finding.HOLDS
-    divided = dealing._divided
+    divided = dealing._divide_right
 
     def with_a_longer_term(case, right, part, *more):
         return divided(case, right, replace(part, expires_on=date(2099, 1, 1)), *more)
 
-    monkeypatch.setattr(dealing, "_divided", with_a_longer_term)
+    monkeypatch.setattr(dealing, "_divide_right", with_a_longer_term)
     assert played(steps, expect)[1]["dates"].finding is Finding.DOES_NOT_HOLD
 
 

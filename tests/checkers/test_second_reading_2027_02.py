@@ -31,12 +31,14 @@ def act(verb, office, more="", right="m"):
 
 
 def any_day(patch):
-    patch.setattr(restoration, "_refusal", lambda *_: None)
+    patch.setattr(restoration, "_check_time_limit", lambda *_: None)
 
 
 def never_expires(patch):
-    restored = restoration._restored
-    patch.setattr(restoration, "_restored", lambda *about: replace(restored(*about), expires_on=None, grace_until=None))
+    restored = restoration._reinstate_part
+    patch.setattr(
+        restoration, "_reinstate_part", lambda *about: replace(restored(*about), expires_on=None, grace_until=None)
+    )
 
 
 def without(clause):
@@ -45,12 +47,12 @@ def without(clause):
 
 
 def unread(field):
-    def misread(entry, read=register.read):
+    def misread(entry, read=register.parse_entry):
         parsed = read(entry)
         has_field = hasattr(parsed.action, field)
         return replace(parsed, action=replace(parsed.action, **{field: ()})) if has_field else parsed
 
-    return lambda patch: patch.setattr(register, "read", misread)
+    return lambda patch: patch.setattr(register, "parse_entry", misread)
 
 
 CLAIM = "words: ALPHA, priority_of: m"

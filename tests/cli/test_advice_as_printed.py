@@ -17,7 +17,7 @@ from node_network import PATIENCE_S
 from printed_advice import advised
 
 from ipchain.node.broker import certificates, process
-from ipchain.node.broker.expiry import RENEW
+from ipchain.node.broker.expiry import RENEWAL_ADVICE
 from ipchain.node.local_network.state import read_state
 
 pytestmark = pytest.mark.slow
@@ -74,14 +74,14 @@ def operator(tmp_path):
 def test_advice_on_the_broker_and_its_certificates(operator, monkeypatch):
     missing = [operator.types("network", verb, *THERE, code=2) for verb in ("status", "up")]
     with monkeypatch.context() as patch:
-        patch.setattr(certificates, "CERTIFICATE_LASTS", timedelta(days=1))
+        patch.setattr(certificates, "CERTIFICATE_LIFETIME", timedelta(days=1))
         up, _ = (operator.follows(one, "network up", SCENARIO=SCENARIO) for one in missing)
     operator.follows(operator.follows(up, "network status"), "network renew")
     assert "warning" not in operator.follows(up, "network status")
 
     certificates.Authority(operator.cwd / FOLDER / "authority").revoke("EM")  # a revocation that was interrupted
     operator.follows(operator.types("network", "renew", *THERE, code=4), "network revoke")
-    operator.follows(RENEW, "network renew", NETWORK=FOLDER)
+    operator.follows(RENEWAL_ADVICE, "network renew", NETWORK=FOLDER)
 
     for change in (("--no-start",), ("--address", "localhost")):
         operator.follows(operator.types("network", "up", *THERE, *change, code=2), "network down")

@@ -15,7 +15,7 @@ import pytest
 from cyclopts import App
 
 import ipchain
-from ipchain.cli.app import VERBS, _parsed
+from ipchain.cli.app import VERBS, _parse_command
 from ipchain.errors import UsageError
 
 PACKAGE = Path(ipchain.__file__).parent
@@ -99,7 +99,7 @@ def fault_of(advised):
     errors = []
     for value in ("1", "2026-01-01", "offices", "event"):
         try:
-            _parsed(tuple(re.sub(rf"{HOLE}+|^(N|BLOCK)$", value, word) for word in words))
+            _parse_command(tuple(re.sub(rf"{HOLE}+|^(N|BLOCK)$", value, word) for word in words))
         except UsageError as error:
             errors.append(str(error))
         else:

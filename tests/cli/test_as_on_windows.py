@@ -11,7 +11,7 @@ import pytest
 from ipchain.experiment import processes
 from ipchain.experiment.comparisons import workers
 from ipchain.report.certificate_files import write_certificates
-from ipchain.report.folder import behind_latest, point_latest
+from ipchain.report.folder import point_latest, resolve_latest
 
 
 @pytest.mark.parametrize("links_stay_allowed", [True, False])
@@ -28,7 +28,7 @@ def test_latest_follows_although_no_link_can_be_renamed_over(tmp_path, monkeypat
     for name in ("first", "second", "third"):
         (tmp_path / name).mkdir()
         point_latest(tmp_path, name)
-        assert Path(behind_latest(str(tmp_path / "latest"))).resolve().name == name
+        assert Path(resolve_latest(str(tmp_path / "latest"))).resolve().name == name
         if not links_stay_allowed:
             monkeypatch.setattr(Path, "symlink_to", refuse)
     assert not list(tmp_path.glob(".*"))

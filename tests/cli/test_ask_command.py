@@ -10,8 +10,8 @@ from commands import HEALTHY, ipchain, write
 from releases import RELEASED, unpack
 
 import ipchain as api
-from ipchain.scenario.sections.questions import SLOTS
-from ipchain.sentences.visible_text import as_json
+from ipchain.scenario.sections.questions import QUESTION_SLOTS
+from ipchain.sentences.visible_text import encode_json_file
 
 STORY = """\
 ipchain: 1
@@ -95,7 +95,7 @@ def test_it_prints_question_answer_grounds_steps_and_causes(home):
 
 @pytest.mark.slow
 def test_every_listed_command_asks_its_question_and_all_kinds_are_there(home):
-    assert ask_all_as_printed("runs/story-1", home, "-v") == set(SLOTS)
+    assert ask_all_as_printed("runs/story-1", home, "-v") == set(QUESTION_SLOTS)
 
 
 @pytest.mark.slow
@@ -232,7 +232,9 @@ def test_a_stored_run_answers_as_the_fresh_one(name, tmp_path):
     for kind, slots in [*(one for one in listed if one[0] != "always"), *narrowed]:
         (_, value), *rest = slots.items()
         flags = " ".join(f"--{slot.replace('_', '-')} {text}" for slot, text in rest)
-        assert answer(f"latest {kind} {value} {flags}", tmp_path) == json.loads(as_json(result.ask(kind, **slots)))
+        assert answer(f"latest {kind} {value} {flags}", tmp_path) == json.loads(
+            encode_json_file(result.ask(kind, **slots))
+        )
 
 
 @pytest.mark.slow
@@ -242,7 +244,7 @@ def test_what_a_checker_observed_is_told_in_chinese_too(tmp_path):
 
     told = answer("latest always one-title --lang zh", tmp_path)
 
-    assert told == json.loads(as_json(result.ask("always", "one-title")))
+    assert told == json.loads(encode_json_file(result.ask("always", "one-title")))
     assert "ask the whole run" in refusal(f"{next(tmp_path.glob('runs/latest/ledgers/*'))}", tmp_path)
 
 

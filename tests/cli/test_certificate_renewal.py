@@ -11,7 +11,7 @@ from tools import require
 from ipchain.node.broker import certificates
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
-from ipchain.node.broker.expiry import expiry_of
+from ipchain.node.broker.expiry import read_expiry
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.local_network.state import read_state
 
@@ -50,14 +50,14 @@ def connect(folder, credentials=EM, host="127.0.0.1"):
 @pytest.mark.slow
 @pytest.mark.parametrize(("days", "warns"), [(61, False), (60, True)])
 def test_the_warning_begins_sixty_days_ahead(network, days, warns):
-    up(network, CERTIFICATE_LASTS=timedelta(days=days))
+    up(network, CERTIFICATE_LIFETIME=timedelta(days=days))
     status = network("status", "--quiet")
 
     assert (status.code, "ipchain network renew" in status.out) == (0, warns)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("ending", ["CERTIFICATE_LASTS", "AUTHORITY_LASTS"])
+@pytest.mark.parametrize("ending", ["CERTIFICATE_LIFETIME", "AUTHORITY_LIFETIME"])
 def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network, tmp_path, program, ending):
     up(network, "--program", program, **{ending: timedelta(days=10)})
     assert json.loads(network("status", "--json").out)["warnings"]
@@ -70,7 +70,7 @@ def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network,
         assert connection.receive()[1] == b"still here"
 
     assert json.loads(network("status", "--json").out)["warnings"] == []
-    assert (expiry_of(tmp_path / EM).at - datetime.now(UTC)).days == 824
+    assert (read_expiry(tmp_path / EM).at - datetime.now(UTC)).days == 824
     assert (tmp_path / EM / "key.pem").read_bytes() == (tmp_path / "old/key.pem").read_bytes()
     shutil.copytree(tmp_path / EM, tmp_path / "new")
     for credentials in ("old", "new"):
@@ -83,7 +83,7 @@ def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network,
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("ending", ["CERTIFICATE_LASTS", "AUTHORITY_LASTS"])
+@pytest.mark.parametrize("ending", ["CERTIFICATE_LIFETIME", "AUTHORITY_LIFETIME"])
 def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_path, program, ending):
     up(network, "--program", program, **{ending: timedelta(minutes=-1)})
     with pytest.raises(BrokerUnreachable, match=r"certificates expired on .* 'ipchain network renew --folder"):
@@ -98,7 +98,7 @@ def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_pa
 @pytest.mark.slow
 def test_bridged_brokers_find_each_other_with_renewed_certificates(network, tmp_path):
     require("mosquitto")
-    up(network, "--region", "AU", "--program", "mosquitto", CERTIFICATE_LASTS=timedelta(minutes=-1))
+    up(network, "--region", "AU", "--program", "mosquitto", CERTIFICATE_LIFETIME=timedelta(minutes=-1))
     assert network("renew").code == 0
     far = read_state(tmp_path / "network").broker_of("AU")
     with (
@@ -124,13 +124,13 @@ def reaches(sender, office, receiver):
 
 @pytest.mark.slow
 def test_a_clock_that_is_behind_is_named_and_waited_for(network, tmp_path, program):
-    up(network, "--program", program, _CLOCKS_DIFFER=timedelta(days=-1))
+    up(network, "--program", program, _CLOCK_SKEW=timedelta(days=-1))
     with pytest.raises(BrokerUnreachable, match=r"not valid yet.*set the clock"):
         connect(tmp_path)
 
 
 def test_certificates_made_under_a_clock_that_was_ahead_work_after_a_renewal(network, tmp_path, program):
-    up(network, "--program", program, _CLOCKS_DIFFER=timedelta(days=-30))
+    up(network, "--program", program, _CLOCK_SKEW=timedelta(days=-30))
 
     assert network("renew").code == 0
     connect(tmp_path)
@@ -174,7 +174,7 @@ def test_an_authority_that_would_undo_the_network_changes_nothing(network, tmp_p
 
 @pytest.mark.slow
 def test_a_revocation_under_an_authority_that_is_not_valid_yet_asks_for_a_renewal(network):
-    up(network, *NO_START, _CLOCKS_DIFFER=timedelta(days=-30))
+    up(network, *NO_START, _CLOCK_SKEW=timedelta(days=-30))
 
     assert "not valid today" in " ".join(network("revoke", "EM").err.split())
     assert [network(*command).code for command in (["renew"], ["revoke", "EM"])] == [0, 0]

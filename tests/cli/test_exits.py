@@ -2,7 +2,7 @@ from itertools import permutations
 
 import pytest
 
-from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
+from ipchain.cli.exit_codes import Exit, apply_exit_zero, pick_most_severe
 
 
 @pytest.mark.parametrize(
@@ -11,13 +11,13 @@ from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
 )
 def test_the_stronger_code_wins_in_any_order(winner, loser):
     for codes in permutations((Exit(winner), Exit(loser), Exit.HELD)):
-        assert strongest(codes) == winner
+        assert pick_most_severe(codes) == winner
 
 
 def test_no_run_at_all_is_no_failure_by_itself():
-    assert strongest(()) is Exit.HELD
+    assert pick_most_severe(()) is Exit.HELD
 
 
 def test_exit_zero_keeps_only_usage_computer_and_our_faults():
-    kept = {code: under_exit_zero(code).value for code in Exit}
+    kept = {code: apply_exit_zero(code).value for code in Exit}
     assert kept == {0: 0, 1: 0, 2: 2, 3: 0, 4: 4, 5: 0, 70: 70, 130: 0}

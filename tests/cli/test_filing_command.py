@@ -5,7 +5,7 @@ import json
 import pytest
 from commands import HEALTHY, ipchain, write
 
-from ipchain.cli.filing import action_of
+from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
 
@@ -141,7 +141,7 @@ def test_what_names_nothing_is_said(tmp_path, arguments, said):
     ],
 )
 def test_words_become_the_action_of_the_ledger(act, details, action):
-    assert action_of(act, details) == action
+    assert parse_action(act, details) == action
 
 
 @pytest.mark.parametrize(
@@ -178,4 +178,4 @@ def test_words_become_the_action_of_the_ledger(act, details, action):
 )
 def test_what_cannot_be_meant_is_said_with_what_to_write(act, details, said):
     with pytest.raises(UsageError, match=said.replace(".", r"\.")):
-        action_of(act, details)
+        parse_action(act, details)

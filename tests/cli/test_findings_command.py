@@ -8,14 +8,14 @@ from commands import ipchain
 from msgspec.structs import replace
 
 from ipchain.cli import findings as verb
-from ipchain.report.findings.briefing import briefing
-from ipchain.report.findings.file import shipped_findings
-from ipchain.report.findings.shown import shown
+from ipchain.report.findings.briefing import render_briefing
+from ipchain.report.findings.file import load_shipped_findings
+from ipchain.report.findings.shown import localize_findings
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_it_prints_every_finding_beside_what_the_runs_do_not_show(tmp_path, language):
-    done, told = ipchain("findings", "--lang", language, cwd=tmp_path), shown(language)
+    done, told = ipchain("findings", "--lang", language, cwd=tmp_path), localize_findings(language)
     texts = [text for stream in told.streams for one in stream.findings for text in (one.claim, one.limit)]
     assert done.code == 0
     assert [text for text in (*texts, *told.not_shown) if text not in done.out] == []
@@ -41,10 +41,10 @@ def test_the_command_line_accepts_the_flags_of_every_printed_command(tmp_path):
 
 @pytest.mark.slow
 def test_a_contradiction_exits_with_1_and_no_briefing_is_written(tmp_path, monkeypatch):
-    whole = shipped_findings()
+    whole = load_shipped_findings()
     finding = next(one for one in whole.findings if one.id == "stolen-key")
     words = ("findings", "--check", "--briefing", "it.html")
-    monkeypatch.setattr(verb, "shipped_findings", lambda: replace(whole, findings=(finding,)))
+    monkeypatch.setattr(verb, "load_shipped_findings", lambda: replace(whole, findings=(finding,)))
     assert ipchain(*words, cwd=tmp_path).code == 0
     (tmp_path / "it.html").unlink()
 
@@ -61,7 +61,7 @@ def test_a_contradiction_exits_with_1_and_no_briefing_is_written(tmp_path, monke
 def test_it_writes_the_briefing(tmp_path):
     done = ipchain("findings", "--briefing", "简报.html", "--lang", "zh", cwd=tmp_path)
     assert (done.code, done.out) == (0, "简报.html\n")
-    assert (tmp_path / "简报.html").read_bytes() == briefing("zh")
+    assert (tmp_path / "简报.html").read_bytes() == render_briefing("zh")
 
 
 @pytest.mark.parametrize(

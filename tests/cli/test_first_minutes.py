@@ -9,7 +9,7 @@ import pytest
 import yaml
 from commands import ipchain
 
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.files import list_shipped_scenarios
 
 FIRST = "demo/my-question.ipchain.yaml"
 
@@ -32,7 +32,7 @@ def test_init_writes_a_short_scenario_with_a_question_of_its_own(tmp_path):
     title = yaml.safe_load(text)["title"]
     assert len(text.splitlines()) <= 40
     assert title.endswith("?")
-    assert not any(title in file.read_text() for _, file in shipped_scenarios())
+    assert not any(title in file.read_text() for _, file in list_shipped_scenarios())
     assert ipchain("check", "--strict", "demo", cwd=tmp_path).code == 0
 
 
@@ -93,4 +93,4 @@ def test_copies_share_the_schema_and_another_file_of_its_name_is_not_replaced(tm
 
 
 def test_no_shipped_scenario_names_a_schema_that_is_not_there():
-    assert [name for name, file in shipped_scenarios() if "$schema" in file.read_text()] == []
+    assert [name for name, file in list_shipped_scenarios() if "$schema" in file.read_text()] == []

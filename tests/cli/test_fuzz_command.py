@@ -12,7 +12,7 @@ from ipchain.consensus.pbft import committee
 from ipchain.errors import ComputerError
 from ipchain.experiment.comparisons import workers
 from ipchain.experiment.runner import run
-from ipchain.report.folder import write_whole
+from ipchain.report.folder import write_atomically
 from ipchain.scenario.loader import load
 from ipchain.search.fuzz import campaign
 from ipchain.search.fuzz.campaign import play, schedule_of
@@ -113,7 +113,7 @@ def test_work_that_the_end_of_time_leaves_over_is_no_warning(said):
         finally:
             warnings.warn(f"1 tasks {said}", UserWarning, stacklevel=1)
 
-    with workers._cancelling(answers()) as found:
+    with workers._cancel_on_exit(answers()) as found:
         assert next(found) == 1
 
 
@@ -134,7 +134,7 @@ def test_what_was_not_played_or_never_reached_is_not_tested(monkeypatch, capsys)
     assert re.fullmatch(r"NOT TESTED .*time.* 25 of 100 schedules\n", capsys.readouterr().out)
     assert main(["fuzz", "hub", "--jobs", "1", "--time-budget", "1us"]) == 0, "no seeds were asked for"
     assert "hub: 25 schedules, 0 broke something" in capsys.readouterr().out
-    monkeypatch.setattr(campaign, "ENOUGH", 1)
+    monkeypatch.setattr(campaign, "FULL_CAMPAIGN_SCHEDULES", 1)
     assert main(["fuzz", "raft", "--seeds", "0", "--jobs", "1"]) == 3
     assert "never reached" in capsys.readouterr().out
 
@@ -187,9 +187,9 @@ def test_a_disk_that_is_full_for_findings_loses_no_count(monkeypatch, tmp_path):
     def full(path, content, instead):
         if path.parent.name == "found":
             raise ComputerError(f"cannot write {path}: No space left on device")
-        write_whole(path, content, instead)
+        write_atomically(path, content, instead)
 
-    monkeypatch.setattr("ipchain.cli.fuzz.write_whole", full)
+    monkeypatch.setattr("ipchain.cli.fuzz.write_atomically", full)
     assert main(["fuzz", "pbft", "--seeds", "0-3", "--jobs", "1", "--record", "record.json"]) == 4
     assert json.loads((tmp_path / "record.json").read_text(encoding="utf-8"))["violating_seeds"]
 

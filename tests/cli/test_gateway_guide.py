@@ -12,7 +12,7 @@ import pytest
 from commands import environment, ipchain
 from tools import require
 
-from ipchain.node.local_network.gateways import token_in
+from ipchain.node.local_network.gateways import load_or_create_token
 
 ROOT = Path(__file__).parents[2]
 GUIDE = re.findall(r"```sh\n(.*?)```", (ROOT / "docs" / "gateway.md").read_text(encoding="utf-8"), re.DOTALL)
@@ -64,7 +64,7 @@ def test_a_token_is_read_in_any_usual_encoding(tmp_path, encoding):
     file = tmp_path / "token"
     file.touch(0o600)
     file.write_bytes(f"{'a' * 16}\r\n".encode(encoding))
-    assert token_in(file) == "a" * 16
+    assert load_or_create_token(file) == "a" * 16
 
 
 @pytest.mark.parametrize("command", [("gateway", "EM"), ("network", "up", "cable-cut", "--gateways")])

@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 from commands import ipchain
 
-from ipchain.scenario.data.offices import known_codes
+from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.data.standards import load_standards
 
 COMPLETE = load_standards().table.complete.value
@@ -76,7 +76,7 @@ def test_kappa_was_read_for_six_pairs_only(listed):
 def test_mappings_tell_what_was_read_from_what_is_our_rule(listed):
     lines, rows = listed("mappings")
     by_name = {row["name"]: row for row in rows}
-    assert {row["office"] for row in rows} == set(known_codes()) - {"EP"}
+    assert {row["office"] for row in rows} == set(list_offices_with_file()) - {"EP"}
     assert by_name["GB/opposed"]["word"] == "Ended"
     assert by_name["GB/opposed"]["source"] == "Global Brand Database code"
     assert (by_name["AU/opposed"]["word"], by_name["AU/opposed"]["model_word"]) == (None, "Pending")

@@ -9,22 +9,22 @@ from commands import HEALTHY, ipchain
 from printed_advice import advised
 
 from ipchain.errors import InvariantViolation
-from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys import (
     KeyRefused,
-    consortium_of,
+    build_consortium,
     make_keys,
     open_cipher,
     open_signer,
     read_consortium,
     write_consortium,
 )
-from ipchain.node.keys.changes import change_text
-from ipchain.node.keys.event_keys import new_event_key
-from ipchain.node.keys.key_file import LEAST, public_half
-from ipchain.node.keys.key_store import open_key, seal_again
+from ipchain.node.keys.changes import format_change_file
+from ipchain.node.keys.event_keys import create_event_key
+from ipchain.node.keys.key_file import MIN_COST, derive_public_key
+from ipchain.node.keys.key_store import change_passphrase, open_key
 from ipchain.scenario.loader import parse
 
 SECRET = "correct horse battery staple"
@@ -35,21 +35,21 @@ OFFICES = ("AU", "EM", "RU")
 def made_once(tmp_path_factory):
     """Three offices with keys, their consortium file, and the recovery keys on a medium of their own."""
     folder = tmp_path_factory.mktemp("network")
-    cards = [make_keys(folder / one / "keys", "pacific", one, Secret(SECRET.encode()), LEAST) for one in OFFICES]
+    cards = [make_keys(folder / one / "keys", "pacific", one, Secret(SECRET.encode()), MIN_COST) for one in OFFICES]
     for office in OFFICES:
         (folder / "safe" / office).mkdir(parents=True, mode=0o700)
         name = "recovery.key.json"
         (folder / office / "keys" / name).rename(folder / "safe" / office / name)
     scenario, _ = parse(HEALTHY, "small")
     members = {card.office: card.keys for card in cards}
-    write_consortium(folder / "consortium.yaml", consortium_of("pacific", scenario, members))
+    write_consortium(folder / "consortium.yaml", build_consortium("pacific", scenario, members))
     return folder
 
 
 @pytest.fixture
 def network(made_once, tmp_path, monkeypatch):
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE", LEAST)
-    monkeypatch.setattr("ipchain.cli.node.MODERATE", LEAST)
+    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
     return copytree(made_once, tmp_path / "here")
 
 
@@ -170,7 +170,9 @@ def test_a_lost_key_is_replaced_with_the_recovery_key(network):
 
 
 def test_the_recovery_key_makes_no_key_that_the_next_start_cannot_open(network):
-    seal_again(network / "EM/keys", "pacific", "EM", Secret(SECRET.encode()), Secret(b"a new passphrase"), LEAST)
+    change_passphrase(
+        network / "EM/keys", "pacific", "EM", Secret(SECRET.encode()), Secret(b"a new passphrase"), MIN_COST
+    )
 
     resealed = node(network, "rotate", "EM", "event", "--recovery", "safe/EM")
     strangers = node(network, "rotate", "AU", "event", "--recovery", "safe/AU", "--keys", "RU/keys")
@@ -211,7 +213,7 @@ def test_a_stolen_key_is_revoked_and_its_office_does_not_start_with_it(network):
     shown = ipchain("consortium", "show", "consortium.yaml", cwd=network).out
     assert "event key of EM: none after block 100; its entries after block 90 can be contested" in shown
     consortium = read_consortium(network / "consortium.yaml")
-    assert [consortium.history.contested_at("EM", height) for height in (90, 91, 101)] == [False, True, False]
+    assert [consortium.history.is_contestable_at("EM", height) for height in (90, 91, 101)] == [False, True, False]
     assert hand(network, "AU").office == "AU"
 
 
@@ -320,10 +322,13 @@ def test_a_recovery_key_that_was_replaced_hands_its_power_on(network):
 def test_an_office_agrees_with_the_key_that_counts_by_now(network):
     """AU has changed its event key on the ledger, and the file has taken that in."""
     folder, secret = network / "AU" / "keys", Secret(SECRET.encode())
-    old, new = open_key(folder, "pacific", "AU", KeyRole.EVENT, secret), new_event_key(folder, "pacific", "AU", secret)
-    change = RotateKey("AU", KeyRole.EVENT, public_half(old), public_half(new))
-    signed = SignedChange(change, *(signature_of(change, "pacific", "AU", key) for key in (old, new)))
-    (network / "AU.yaml").write_text(change_text("pacific", signed), encoding="utf-8")
+    old, new = (
+        open_key(folder, "pacific", "AU", KeyRole.EVENT, secret),
+        create_event_key(folder, "pacific", "AU", secret),
+    )
+    change = RotateKey("AU", KeyRole.EVENT, derive_public_key(old), derive_public_key(new))
+    signed = SignedChange(change, *(sign_key_change(change, "pacific", "AU", key) for key in (old, new)))
+    (network / "AU.yaml").write_text(format_change_file("pacific", signed), encoding="utf-8")
     assert renew(network, "AU.yaml").code == 0
 
     change = "EM-event-change.yaml"
@@ -390,7 +395,7 @@ def test_the_advice_to_an_office_without_keys_makes_them_where_they_were_sought(
 @pytest.mark.slow
 def test_the_advice_on_two_passphrases_and_on_a_revocation_works_as_printed(network, terminal):
     other, rotate = "another long passphrase", ("rotate", "EM", "consensus", "--recovery", "safe/EM")
-    seal_again(network / "EM/keys", "pacific", "EM", Secret(SECRET.encode()), Secret(other.encode()), LEAST)
+    change_passphrase(network / "EM/keys", "pacific", "EM", Secret(SECRET.encode()), Secret(other.encode()), MIN_COST)
     terminal.append(other)
     follow(network, node(network, *rotate).err, "node reseal", FOLDER="EM/keys")
     assert node(network, *rotate).code == 0

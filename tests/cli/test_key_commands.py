@@ -6,14 +6,14 @@ from types import SimpleNamespace
 import pytest
 from commands import ipchain
 
-from ipchain.node.keys.key_file import LEAST
+from ipchain.node.keys.key_file import MIN_COST
 
 SECRET = "correct horse battery staple"
 
 
 @pytest.fixture(autouse=True)
 def at_the_least_cost(monkeypatch):
-    monkeypatch.setattr("ipchain.cli.node.MODERATE", LEAST)
+    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
 
 
 @pytest.fixture

@@ -1,7 +1,7 @@
 """What the command makes of the events that the office tells while a change of a key is on its way."""
 
-from ipchain.cli.key_changes import Outcome
-from ipchain.node.control_messages import Happened, packed
+from ipchain.cli.key_changes import KeyChangeWatcher
+from ipchain.node.control_messages import Happened, pack_event
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
 MINE = "key/EM/0123456789abcdef"
@@ -15,10 +15,10 @@ def executed(reason="", reference=MINE):
 
 
 def fate_of(*events):
-    outcome = Outcome()
+    outcome = KeyChangeWatcher()
     outcome.reference = MINE
     for event in events:
-        outcome(Happened(1, packed(event)))
+        outcome(Happened(1, pack_event(event)))
     return outcome.ended.is_set(), outcome.height, outcome.reason
 
 

@@ -18,7 +18,7 @@ from commands import HEALTHY, environment, ipchain, write
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.cards import fingerprint
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.office_keys import public_half
+from ipchain.scenario_driver.office_keys import derive_public_key
 
 fcntl = pytest.importorskip("fcntl")
 termios = pytest.importorskip("termios")
@@ -85,7 +85,7 @@ def interrupted_in_terminal(folder, *words, stdout=None, **variables):
 @pytest.mark.parametrize("transport", ["memory", "mqtt"])
 def test_a_terminal_shows_the_crash_while_the_run_goes_on(tmp_path, transport):
     with interrupted_in_terminal(tmp_path, "--transport", transport, "--signatures", "ed25519") as screen:
-        key = fingerprint(public_half(load(tmp_path / "crash.ipchain.yaml"), "EM", KeyRole.EVENT))
+        key = fingerprint(derive_public_key(load(tmp_path / "crash.ipchain.yaml"), "EM", KeyRole.EVENT))
         screen.wait_for(r"office +key +role +term +height +head +waiting")
         screen.wait_for(rf"EM +{key} +down +\d+ +[1-9]\d* +[0-9a-f]{{8}} +0")
         screen.wait_for(r"(RU|AU) .* leads ")

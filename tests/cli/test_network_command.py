@@ -20,8 +20,8 @@ from ipchain.node.broker import process
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.errors import ConnectFailed
 from ipchain.node.broker.probe import ProbeConnection, probe
-from ipchain.node.keys import consortium_of, make_keys, write_consortium
-from ipchain.node.keys.key_file import LEAST
+from ipchain.node.keys import build_consortium, make_keys, write_consortium
+from ipchain.node.keys.key_file import MIN_COST
 from ipchain.node.local_network.state import BROKER, read_state
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.scenario.loader import load
@@ -239,11 +239,11 @@ def test_an_office_that_ends_at_once_is_quoted(cwd):
 
 
 def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch):
-    monkeypatch.setattr("ipchain.node.local_network.offices._until_all_connected", no_waiting)
+    monkeypatch.setattr("ipchain.node.local_network.offices._wait_until_all_connected", no_waiting)
     monkeypatch.setattr("ipchain.node.local_network.offices.process.start", one_that_ended)
     assert ipchain("network", "up", "small.ipchain.yaml", "--no-start", "--port", "8883", cwd=cwd).code == 0
     monkeypatch.setattr("ipchain.cli.network.bring_up", lambda _folder, state: state)
-    monkeypatch.setattr("ipchain.cli.network.round_us", lambda *_: 1)
+    monkeypatch.setattr("ipchain.cli.network.measure_round_trip_us", lambda *_: 1)
     assert ipchain("network", "up", "--offices", cwd=cwd).code == 0
     store = cwd / "network/offices/RU/data"
     assert (store / DATABASE).exists()
@@ -326,7 +326,7 @@ def test_a_broker_with_a_name_is_heard_at_every_address(cwd, address, listener):
     """On many computers their own name stands for loopback, where no other office gets."""
     require("mosquitto")
     members = {one: make_keys(cwd / one / "keys", "pacific", one, None).keys for one in ("AU", "EM", "RU")}
-    write_consortium(cwd / "consortium.yaml", consortium_of("pacific", load(cwd / "small.ipchain.yaml"), members))
+    write_consortium(cwd / "consortium.yaml", build_consortium("pacific", load(cwd / "small.ipchain.yaml"), members))
     words = ("--consortium", "consortium.yaml", "--address", address, "--port", "8883", "--no-start")
     assert ipchain("network", "up", *words, "--program", "mosquitto", cwd=cwd).code == 0
     assert f"listener 8883 {listener}" in (cwd / "network/broker/mosquitto.conf").read_text()
@@ -417,11 +417,11 @@ def test_regions_have_to_fit_the_offices(cwd, regions, said):
 
 def test_a_consortium_takes_its_renewed_form_and_never_goes_back(cwd, monkeypatch):
     """A file from before a key was replaced would let its thief sign again."""
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE", LEAST)
+    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
     secret = Secret(b"correct horse battery staple")
-    cards = [make_keys(cwd / office / "keys", "pacific", office, secret, LEAST) for office in ("AU", "EM", "RU")]
+    cards = [make_keys(cwd / office / "keys", "pacific", office, secret, MIN_COST) for office in ("AU", "EM", "RU")]
     members = {card.office: card.keys for card in cards}
-    write_consortium(cwd / "first.yaml", consortium_of("pacific", load(cwd / "small.ipchain.yaml"), members))
+    write_consortium(cwd / "first.yaml", build_consortium("pacific", load(cwd / "small.ipchain.yaml"), members))
 
     def up(consortium):
         return ipchain("network", "up", "--consortium", consortium, "--port", "8883", "--no-start", cwd=cwd)

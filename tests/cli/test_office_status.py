@@ -14,7 +14,7 @@ from tools import require
 
 from ipchain.cli import filing, law, running_office
 from ipchain.node.local_network.state import read_state
-from ipchain.node.presence import present
+from ipchain.node.presence import mark_present
 
 CONFINED_OFFICE = """
 import os, sys
@@ -47,7 +47,7 @@ def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch
     require(program)
     write(tmp_path, small=HEALTHY.replace("[EM, RU, AU]", "[EM]"))
     with monkeypatch.context() as patch:
-        patch.setattr("ipchain.node.broker.certificates.CERTIFICATE_LASTS", timedelta(days=30))
+        patch.setattr("ipchain.node.broker.certificates.CERTIFICATE_LIFETIME", timedelta(days=30))
         assert ipchain("network", "up", "small.ipchain.yaml", "--program", program, cwd=tmp_path).code == 0
     shutil.copytree(tmp_path / "network/offices/EM", tmp_path / "elsewhere")
     broker = read_state(tmp_path / "network").broker_of("EM")
@@ -83,7 +83,7 @@ def test_an_office_that_is_starting_is_not_called_down(tmp_path, monkeypatch, co
     monkeypatch.setattr("ipchain.cli.running_office._GRACE_S", 0)
     if has_data:
         (tmp_path / "data").mkdir()
-    with present(tmp_path / "data"):
+    with mark_present(tmp_path / "data"):
         result = ipchain("node", *command.split(), "--folder", ".", cwd=tmp_path)
 
     assert (result.code, "still starting" in result.err) == (4, True), result

@@ -19,8 +19,8 @@ from commands import ipchain
 from tools import require
 
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.node.broker.program import PREFERENCE
-from ipchain.node.keys.key_file import LEAST
+from ipchain.node.broker.program import PREFERENCE_VARIABLE
+from ipchain.node.keys.key_file import MIN_COST
 
 pytestmark = pytest.mark.slow
 
@@ -91,9 +91,9 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
 
 def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(tmp_path, start, monkeypatch):
     mosquitto = require("mosquitto")  # the guide's systemd unit starts it
-    monkeypatch.delenv(PREFERENCE, raising=False)
-    monkeypatch.setattr("ipchain.cli.node.MODERATE", LEAST)
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE", LEAST)
+    monkeypatch.delenv(PREFERENCE_VARIABLE, raising=False)
+    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
     keygen, make, up, first_start, _, status, renew, backup, restore, rotate, change = TYPED[3:]
     with ReservedPort("127.0.0.1") as port:
 

@@ -9,13 +9,13 @@ from commands import BROKEN, HEALTHY, WRONG, ipchain, write
 from ipchain.consensus.catalogue import MODELS
 from ipchain.node.broker.program import find_program
 from ipchain.report import build
-from ipchain.scenario.data.offices import known_codes, names_of
-from ipchain.scenario.describing.lexicon import lexicon
-from ipchain.scenario.files import shipped_scenarios
-from ipchain.sentences.models import model_promise
+from ipchain.scenario.data.offices import index_office_names, list_offices_with_file
+from ipchain.scenario.describing.lexicon import build_lexicon
+from ipchain.scenario.files import list_shipped_scenarios
+from ipchain.sentences.models import describe_fault_tolerance
 from ipchain.version import code_sha256
 
-SHIPPED = [name.rpartition("/")[2] for name, _ in shipped_scenarios()]
+SHIPPED = [name.rpartition("/")[2] for name, _ in list_shipped_scenarios()]
 DOUBTFUL = HEALTHY.replace(
     "consensus:\n  model: raft\n", "consensus:\n  model: raft\n  heartbeat: 20 ms\n  election_timeout: [60 ms, 90 ms]\n"
 )
@@ -34,7 +34,7 @@ def test_check_states_the_arithmetic_of_a_sound_scenario(here):
     said = ipchain("check", "healthy.ipchain.yaml", cwd=here)
     assert said.code == 0
     promise, cost = said.out.splitlines()
-    assert promise == f"healthy.ipchain.yaml: no errors; {model_promise('raft', 3)}"
+    assert promise == f"healthy.ipchain.yaml: no errors; {describe_fault_tolerance('raft', 3)}"
     assert "MB of memory" in cost
     assert not (here / "runs").exists()
 
@@ -135,7 +135,9 @@ def test_explain_knows_offices_by_code_and_name(named, tmp_path):
 
 
 def test_no_word_of_the_format_is_the_name_of_an_office():
-    assert not {word for word in lexicon() if word in known_codes() or word.casefold() in names_of()}
+    assert not {
+        word for word in build_lexicon() if word in list_offices_with_file() or word.casefold() in index_office_names()
+    }
 
 
 # ---- list -------------------------------------------------------------------------------------------
@@ -172,7 +174,7 @@ def test_list_says_what_is_not_available_yet(tmp_path):
 
     assert later("metrics") == {"evidence_time"}
     assert later("faults") == set()
-    assert len(known_codes()) >= 18
+    assert len(list_offices_with_file()) >= 18
 
 
 # ---- init and scenarios copy --------------------------------------------------------------------------
@@ -219,13 +221,13 @@ def test_copy_changes_only_the_first_line_and_follows_no_link(tmp_path):
     assert ipchain("scenarios", "copy", "healthy", cwd=tmp_path).code == 2
     assert ipchain("scenarios", "copy", "basics/healthy", ".", "--force", cwd=tmp_path).code == 0
     assert elsewhere.read_text() == "untouched"
-    shipped = dict(shipped_scenarios())["basics/healthy"].read_bytes()
+    shipped = dict(list_shipped_scenarios())["basics/healthy"].read_bytes()
     assert (tmp_path / "healthy.ipchain.yaml").read_bytes().partition(b"\n")[2] == shipped.partition(b"\n")[2]
 
 
 def test_copy_writes_the_file_that_is_named(tmp_path):
     assert ipchain("scenarios", "copy", "healthy", "mine.ipchain.yaml", cwd=tmp_path).code == 0
-    shipped = dict(shipped_scenarios())["basics/healthy"].read_bytes()
+    shipped = dict(list_shipped_scenarios())["basics/healthy"].read_bytes()
     assert (tmp_path / "mine.ipchain.yaml").read_bytes().splitlines()[1:] == shipped.splitlines()[1:]
 
 
@@ -264,7 +266,7 @@ def test_doctor_finds_a_fit_computer_fit(tmp_path):
 
 
 def test_doctor_says_what_prevents_a_run_and_what_helps(tmp_path, monkeypatch):
-    monkeypatch.setattr("ipchain.cli.doctor.dependencies", lambda: {"msgspec": "missing"})
+    monkeypatch.setattr("ipchain.cli.doctor.find_dependency_versions", lambda: {"msgspec": "missing"})
     said = ipchain("doctor", "-q", "--runs", "/proc/x", cwd=tmp_path)
     assert said.code == 4
     assert "BLOCKING  package msgspec      missing  -> python -m pip install msgspec" in said.out
@@ -288,12 +290,12 @@ def test_an_old_python_is_named(tmp_path, monkeypatch):
 
 def test_the_program_knows_itself(monkeypatch):
     assert len(code_sha256()) == 64
-    assert set(build.dependencies()) >= {"msgspec", "pynacl", "rich", "cyclopts", "networkx"}
-    assert "missing" not in build.dependencies().values()
-    build.commit.cache_clear()
+    assert set(build.find_dependency_versions()) >= {"msgspec", "pynacl", "rich", "cyclopts", "networkx"}
+    assert "missing" not in build.find_dependency_versions().values()
+    build.find_commit.cache_clear()
     monkeypatch.setenv("PATH", "")
-    assert build.commit() is None
-    build.commit.cache_clear()
+    assert build.find_commit() is None
+    build.find_commit.cache_clear()
     assert BROKEN != HEALTHY
 
 

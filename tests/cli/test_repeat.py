@@ -91,7 +91,7 @@ def test_other_code_names_the_old_commit_and_the_differences(run, tmp_path, monk
     with monkeypatch.context() as old:
         old.setattr(committee, "byzantine_quorum", lambda _: 2)
         old.setattr("ipchain.report.provenance.code_sha256", lambda: "0" * 64)
-        old.setattr("ipchain.report.provenance.commit", lambda: "abc1234")
+        old.setattr("ipchain.report.provenance.find_commit", lambda: "abc1234")
         assert ipchain("run", "four", cwd=tmp_path).code == 1
     _, said = run("runs/four-5")
     for fact in ("commit abc1234", "trace hash differs", "First difference", "no-final-without-quorum: was does-not"):

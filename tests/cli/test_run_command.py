@@ -15,7 +15,7 @@ from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, 
 from tools import require
 from wording import pattern, wording
 
-from ipchain.cli.play import play
+from ipchain.cli.play import run_and_save
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.report.markdown import DIFFERENCES
 from ipchain.simulation.world import SimulatedWorld
@@ -464,9 +464,9 @@ def test_what_stops_a_later_run_does_not_lose_the_reports_of_earlier_ones(here, 
         if played:
             raise ComputerError("cannot write runs/healthy-2: No space left on device")
         played.append(words)
-        return play(*words, **settings)
+        return run_and_save(*words, **settings)
 
-    monkeypatch.setattr("ipchain.cli.play.play", second_fails)
+    monkeypatch.setattr("ipchain.cli.play.run_and_save", second_fails)
     said = ipchain(
         "run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", "--junit", "all.xml", "--json", cwd=here
     )

@@ -8,7 +8,7 @@ from commands import ipchain
 
 import ipchain as api
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 
 NOTE = "it is not known whether"
@@ -74,7 +74,7 @@ def test_the_sale_is_accepted_and_every_report_has_the_note(tmp_path):
 
 @pytest.mark.slow
 def test_the_note_is_given_with_several_ledgers(tmp_path):
-    (shipped,) = (file for name, file in shipped_scenarios() if name.endswith("two-exclusive-licences"))
+    (shipped,) = (file for name, file in list_shipped_scenarios() if name.endswith("two-exclusive-licences"))
     file = tmp_path / "ledgers.ipchain.yaml"
     file.write_text(re.sub(r", home: \w+", "", shipped.read_text(encoding="utf-8")), encoding="utf-8")
     assert len(find_notes(api.run(file))) == 1

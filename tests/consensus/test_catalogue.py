@@ -7,7 +7,7 @@ from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, majority,
 from ipchain.consensus.tendermint.messages import CommitCertificate
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership
-from ipchain.sentences.models import model_promise
+from ipchain.sentences.models import describe_fault_tolerance
 
 SIZES = range(1, 60)
 
@@ -34,7 +34,7 @@ def test_two_quorums_share_an_honest_member_and_one_vote_less_would_not_do():
     ],
 )
 def test_what_a_network_of_a_size_withstands_is_one_sentence(model, members, promise):
-    assert model_promise(model, members) == promise
+    assert describe_fault_tolerance(model, members) == promise
 
 
 def test_the_way_to_a_decision_is_as_long_as_the_protocol_says():

@@ -9,7 +9,7 @@ from timed_cluster import TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.random_streams import RandomStream
-from ipchain.search.fuzz.tuning import may_be_away, pace, settings
+from ipchain.search.fuzz.tuning import count_tolerated_outages, draw_pace, draw_protocol_settings
 
 SEEDS = range(120)
 TIMEOUTS = 60
@@ -45,8 +45,8 @@ class LossyLinks:
 
 def is_decided_by_those_who_are_left(model, seed):
     dice = RandomStream(seed, f"lost words:{model}")
-    quick = pace(dice)
-    tuned = settings(model, quick, dice)
+    quick = draw_pace(dice)
+    tuned = draw_protocol_settings(model, quick, dice)
     size = dice.choose((4, 4, 5, 7) if MODELS[model].smallest >= 4 else (3, 3, 5))
     until_us = dice.between(10, 60) * quick.timeout_us
     cluster = TimedCluster(size, tuned, seed=seed)
@@ -65,7 +65,7 @@ def is_decided_by_those_who_are_left(model, seed):
             cluster.start(office)
     spared = cluster.offices[:1] if model == "hub" else ()
     able = [office for office in cluster.offices if office not in spared]
-    gone = dice.sample(able, dice.between(0, min(may_be_away(tuned, model, size), len(able))))
+    gone = dice.sample(able, dice.between(0, min(count_tolerated_outages(tuned, model, size), len(able))))
     for office in gone:
         cluster.crash(office)
     lines.rules.clear()

@@ -13,11 +13,11 @@ import ipchain
 from ipchain.api.errors import DoesNotHold
 from ipchain.consensus.catalogue import MODELS
 from ipchain.diagram import recording, rows
-from ipchain.diagram.fields import Writer
+from ipchain.diagram.fields import MessageFormatter
 from ipchain.diagram.model import LOST, READS, SENDS, diagram_sentence
 from ipchain.errors import UsageError
 from ipchain.experiment import explanation as explaining
-from ipchain.experiment.explanation import explanation, explanation_of_error
+from ipchain.experiment.explanation import explain_exception, explain_violation
 from ipchain.experiment.runner import run
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load, parse
@@ -154,7 +154,7 @@ def split():
 
 @pytest.mark.slow
 def test_a_split_shows_the_lie_who_read_it_and_both_commits(split):
-    diagram = explanation(split, "one-register")
+    diagram = explain_violation(split, "one-register")
     (_, first), (_, second) = next(one.evidence for one in split.verdicts if one.id == "one-register")
     lie = next(row for row in diagram.rows if row.tone == "lie")
     misled = first if first.batch[:4] in lie.text.en else second
@@ -168,7 +168,7 @@ def test_a_split_shows_the_lie_who_read_it_and_both_commits(split):
 
 
 def test_other_heights_and_routine_traffic_are_left_out_and_counted(split):
-    diagram = explanation(split, "one-register")
+    diagram = explain_violation(split, "one-register")
     height = next(one.evidence[0][1].height for one in split.verdicts if one.id == "one-register")
 
     assert height > 3
@@ -182,23 +182,23 @@ def test_other_heights_and_routine_traffic_are_left_out_and_counted(split):
 
 @pytest.mark.slow
 def test_the_second_play_changes_nothing_and_gives_the_same_diagram(split):
-    assert explanation(split) == explanation(again := played(LYING_LEADER))
+    assert explain_violation(split) == explain_violation(again := played(LYING_LEADER))
     assert again.digest == split.digest
 
 
 @pytest.mark.parametrize("model", MODELS)
 def test_a_standstill_shows_what_the_waiting_office_lost(model):
-    diagram = explanation(played(CUT_OFF.replace("MODEL", model)), "caught-up")
+    diagram = explain_violation(played(CUT_OFF.replace("MODEL", model)), "caught-up")
 
     assert " QP " in diagram.title.en
     assert "QM" not in diagram.title.en
     assert [row for row in diagram.rows if row.marks[3] == LOST and "=" in row.text.en]
-    assert len(diagram.rows) <= rows.MOST_LINES
+    assert len(diagram.rows) <= rows.MAX_LINES
 
 
 @pytest.mark.slow
 def test_a_forged_justification_names_those_who_never_signed(tmp_path):
-    diagram = explanation(run(with_code(tmp_path, FORGED_SEALS), measured=False), "same-ledger")
+    diagram = explain_violation(run(with_code(tmp_path, FORGED_SEALS), measured=False), "same-ledger")
     forged = [row for row in diagram.rows if any("forged" in remark.en for remark in row.remarks)]
 
     assert forged
@@ -225,12 +225,12 @@ def test_a_plugin_may_count_from_0_and_its_text_stays_text(tmp_path):
 
 
 def test_a_run_that_does_not_repeat_gets_no_rows(tmp_path):
-    diagram = explanation(run(with_code(tmp_path, OWN.replace("MODEL", "Moody"))))
+    diagram = explain_violation(run(with_code(tmp_path, OWN.replace("MODEL", "Moody"))))
     assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-differs").stored(),))
 
 
 def test_an_error_in_a_protocol_shows_the_message_that_raised_it(tmp_path):
-    diagram = explanation_of_error(with_code(tmp_path, OWN.replace("MODEL", "Raises")), "ideal", "fault-in-plugin")
+    diagram = explain_exception(with_code(tmp_path, OWN.replace("MODEL", "Raises")), "ideal", "fault-in-plugin")
     assert "Order slot=2" in texts(diagram)[-2]
     assert "too far" in texts(diagram, "violation")[0]
 
@@ -257,33 +257,33 @@ steps:
 expect:
   - {{{check}}}
 """)
-    monkeypatch.setattr(explaining, "worlds_for", None)
+    monkeypatch.setattr(explaining, "build_worlds", None)
 
     assert result.ok == check.startswith("always")
-    assert explanation(result) is None
+    assert explain_violation(result) is None
 
 
 @pytest.mark.slow
 def test_a_split_by_a_refounding_is_not_blamed_on_messages():
     result = run("only-cut-off", measured=False)
     assert [one for one in result.verdicts if one.kind == "violates" and one.evidence]
-    assert explanation(result) is None
+    assert explain_violation(result) is None
 
 
 def test_a_live_run_says_why_it_has_no_diagram():
-    diagram = explanation(played(CUT_OFF.replace("MODEL", "raft"), transport="memory", speed="max"))
+    diagram = explain_violation(played(CUT_OFF.replace("MODEL", "raft"), transport="memory", speed="max"))
     assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-live").stored(),))
 
 
 def test_the_second_play_stops_with_the_budget(monkeypatch, split):
     monkeypatch.setattr(explaining, "_LEAST_US", 0)
-    assert explanation(replace(split, left_us=0)).notes == (diagram_sentence("why-budget").stored(),)
+    assert explain_violation(replace(split, left_us=0)).notes == (diagram_sentence("why-budget").stored(),)
 
 
 def test_a_long_run_keeps_only_what_came_last(monkeypatch, split):
-    whole = explanation(split, "one-register")
-    monkeypatch.setattr(recording, "MOST_KEPT", 150)
-    short = explanation(split, "one-register")
+    whole = explain_violation(split, "one-register")
+    monkeypatch.setattr(recording, "MAX_RECORDED", 150)
+    short = explain_violation(split, "one-register")
 
     assert texts(short, "lie") == texts(whole, "lie")
     assert diagram_sentence("long-run").stored() in short.notes
@@ -291,16 +291,16 @@ def test_a_long_run_keeps_only_what_came_last(monkeypatch, split):
 
 def test_a_long_standstill_still_knows_its_height(monkeypatch):
     result = played(CUT_OFF.replace("MODEL", "raft"))
-    whole = explanation(result)
-    monkeypatch.setattr(recording, "MOST_KEPT", 20)
-    assert explanation(result).title == whole.title
+    whole = explain_violation(result)
+    monkeypatch.setattr(recording, "MAX_RECORDED", 20)
+    assert explain_violation(result).title == whole.title
 
 
 def test_many_offices_share_lanes_and_rows():
     text = CUT_OFF.replace("MODEL", "pbft").replace("offices: 4", "offices: 22").replace("20 s", "12 s")
-    diagram = explanation(played(text), "caught-up")
+    diagram = explain_violation(played(text), "caught-up")
 
-    assert len(diagram.lanes) == rows.MOST_LANES
+    assert len(diagram.lanes) == rows.MAX_LANES
     assert "QP" in diagram.lanes
     assert len(str(diagram).splitlines()) < 110
 
@@ -353,7 +353,7 @@ class Proof(Struct):
 def test_fields_are_short_and_never_make_different_values_equal():
     one, other = bytes(31) + b"\x02", bytes(31) + b"\x01"
     votes = [Vote(1, one, "QM", bytes(64)), Vote(1, one, "QN", bytes(64)), Vote(0, other, "QN", bytes(64))]
-    write = Writer({"QM", "QN"})
+    write = MessageFormatter({"QM", "QN"})
 
     assert (
         write.message(Proof(1, tuple(votes))) == "Proof round=1 votes=[QM QN: digest=0000; QN: round=0 digest=0000/2]"

@@ -7,16 +7,16 @@ from house import PACKAGE
 from wording import pattern, wording
 
 import ipchain
-from ipchain.checkers.consensus.accusations import _INVALID
+from ipchain.checkers.consensus.accusations import _INVALID_MESSAGE_REASONS
 from ipchain.consensus.raft import election, following
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.explanation import explanation
+from ipchain.experiment.explanation import explain_violation
 from ipchain.experiment.runner import run
 from ipchain.scenario.describing.explain import explain
-from ipchain.scenario.loader import text_of
+from ipchain.scenario.loader import to_scenario_text
 from ipchain.search.fuzz.campaign import schedule_of
-from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, Goal, breaks, failure
+from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, ShrinkGoal, reproduce_failure, run_for_failure
 from ipchain.search.shrinking.shrink import shrink
 from ipchain.trace.events import PeersAwaited
 
@@ -129,9 +129,9 @@ def scenario_of(text):
 @pytest.mark.slow
 def test_shrinking_keeps_the_double_vote_and_not_the_fork_that_follows(pre_vote_clears_the_vote):
     small = shrink(scenario_of(TWO_VOTES), left=lambda: 0, where=WorkerPool(1))
-    rows = explanation(run(scenario_of(small.body), measured=False), small.check).rows
+    rows = explain_violation(run(scenario_of(small.body), measured=False), small.check).rows
 
-    assert small.check == failure(schedule_of("raft", 5, draw=3), "", "ideal").check == "votes-once"
+    assert small.check == run_for_failure(schedule_of("raft", 5, draw=3), "", "ideal").check == "votes-once"
     assert [row.text.en[:15] for row in rows if row.tone == "violation"] == ["QM votes for QO", "QM votes for QN"]
 
 
@@ -142,24 +142,24 @@ def test_shrinking_keeps_a_rule_that_broke_before_an_exception(pre_vote_clears_t
     )
     scenario, turns = scenario_of(TWO_VOTES), iter([10**9] * 20)
 
-    assert failure(scenario, "", "ideal").check == CRASH
+    assert run_for_failure(scenario, "", "ideal").check == CRASH
     assert shrink(scenario, left=lambda: next(turns, 0), where=WorkerPool(1)).check == "votes-once"
 
 
 @pytest.mark.slow
 def test_a_smaller_scenario_that_breaks_another_rule_is_not_the_same_failure(skip_counts_votes):
     small = scenario_of(TWO_LIARS)
-    first, other = (failure(one, "", "ideal") for one in (schedule_of("tendermint", 11, draw=3), small))
+    first, other = (run_for_failure(one, "", "ideal") for one in (schedule_of("tendermint", 11, draw=3), small))
 
     assert "tendermint.round-needs-a-reason" in first.observed
     assert first.check == other.check
     for one in (first, other):
-        goal = Goal(one.check, one.kind, text_of(small), "ideal", is_fair=True, is_timed=False)
-        assert bool(breaks(goal, TWO_LIARS)) == (one is other)
+        goal = ShrinkGoal(one.check, one.kind, to_scenario_text(small), "ideal", is_fair=True, is_timed=False)
+        assert bool(reproduce_failure(goal, TWO_LIARS)) == (one is other)
 
 
 def test_a_diagram_has_each_counted_vote_and_none_of_an_idle_round(skip_counts_votes):
-    texts = [row.text.en for row in explanation(run(scenario_of(TWO_LIARS), measured=False)).rows]
+    texts = [row.text.en for row in explain_violation(run(scenario_of(TWO_LIARS), measured=False)).rows]
 
     assert [text for text in texts if "digest" in text and not text.startswith("QN")] == [
         f"{vote} height=2 round=1 digest=nil" for vote in ("QQ Prevote", "QP Precommit", "QQ Precommit")
@@ -186,5 +186,5 @@ def test_every_rule_of_the_audit_and_every_check_of_a_search_is_explained():
     checks = {one.id for schedule in drawn for one in schedule.expect}
 
     assert len(rules) > 100
-    for name in {*rules, *checks, *_INVALID, CRASH, PLUGIN_CRASH, "same-trace"}:
+    for name in {*rules, *checks, *_INVALID_MESSAGE_REASONS, CRASH, PLUGIN_CRASH, "same-trace"}:
         assert explain(name).startswith(name)

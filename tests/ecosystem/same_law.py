@@ -14,7 +14,7 @@ The twin leaves out what `LEGITIMATE` names.
 import random
 from collections import Counter
 
-from ipchain.answers.steps import line_of
+from ipchain.answers.steps import describe_step
 from ipchain.api.play import asked_of
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -409,7 +409,7 @@ def with_pauses(seed, seen=None):
     faults = [*broken(got), *broken(wanted), *(f"crossed: {one}" for one in got.crossed.values())]
     for name, verb, _ in steps:
         if name in wanted.steps and verb != "move" and outcome(got, name) == outcome(wanted, name):
-            several, one = (str(line_of(facts, facts.steps[name])[0]) for facts in (got, wanted))
+            several, one = (str(describe_step(facts, facts.steps[name])[0]) for facts in (got, wanted))
             faults += [f"line: {name} {several!r}, not {one!r}"] if several != one else []
     several, one = registers(got), registers(wanted)
     differing = (key for key in sorted({*one, *several}) if one.get(key) != several.get(key))

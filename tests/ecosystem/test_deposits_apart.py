@@ -10,7 +10,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.interop.publishing import Publisher
 from ipchain.office import disclosure
 from ipchain.rights.deposits import Deposits
-from ipchain.scenario.describing.writer import kept_source
+from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
 from ipchain.trace import ContentsTried, ItemsCopied, StepDecided
 
@@ -93,7 +93,9 @@ def test_the_run_has_its_pages_and_its_stored_scenario_gives_the_same_trace(tmp_
     (tmp_path / "story.ipchain.yaml").write_text(text)
 
     assert main(["run", str(tmp_path / "story.ipchain.yaml"), "--runs", str(tmp_path / "runs")]) == Exit.HELD
-    assert played(kept_source(parse(text, "story")[0]).decode()).trace.digest() == played(text).trace.digest()
+    assert (
+        played(select_source_to_store(parse(text, "story")[0]).decode()).trace.digest() == played(text).trace.digest()
+    )
 
 
 def test_a_reader_behind_a_silent_link_keeps_the_text_and_the_answer_says_so():
@@ -147,7 +149,7 @@ def test_a_reader_on_another_ledger_that_ignores_an_erasure_is_found(monkeypatch
 
 def test_an_office_on_another_ledger_that_keeps_what_it_was_only_shown_is_found(monkeypatch):
     check = disclosure.check_disclosure
-    monkeypatch.setattr(disclosure, "_why_withheld", lambda *_: None)
+    monkeypatch.setattr(disclosure, "_find_withholding_reason", lambda *_: None)
     monkeypatch.setattr("ipchain.office.queries.check_disclosure", lambda *asked, **_: check(*asked, keep=True))
     result = played(text_of([STAMP, "prove: {contents_of: stamp, at_office: US}"], ROW))
 

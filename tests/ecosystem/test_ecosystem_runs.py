@@ -12,11 +12,11 @@ from ipchain.ecosystem.simulated import SimulatedEcosystem
 from ipchain.errors import UsageError
 from ipchain.experiment.runner import run
 from ipchain.identity.purposes import KeyRole
-from ipchain.metrics.packets import Journeys, directions
+from ipchain.metrics.packets import Journeys, list_directions
 from ipchain.names import SECOND
 from ipchain.scenario.loader import parse
-from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario_driver.office_keys import public_half, simulated_network
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario_driver.office_keys import derive_public_key, format_simulated_network
 from ipchain.trace import (
     CalendarJumped,
     FaultBegan,
@@ -73,8 +73,8 @@ def test_an_office_on_two_ledgers_has_one_key_and_signs_for_two_networks():
     west, east = (world.scenario for world in ecosystem.worlds.values())
 
     assert west.seed != east.seed
-    assert public_half(west, "MT", KeyRole.EVENT) == public_half(east, "MT", KeyRole.EVENT)
-    assert simulated_network(west) != simulated_network(east)
+    assert derive_public_key(west, "MT", KeyRole.EVENT) == derive_public_key(east, "MT", KeyRole.EVENT)
+    assert format_simulated_network(west) != format_simulated_network(east)
     assert outcomes(played(shared)) == CROSSED
 
 
@@ -207,7 +207,7 @@ def test_after_a_change_of_members_the_new_ones_sign():
 def test_the_measures_of_each_direction():
     result = played(steps(FILED, EXTENDED, LICENSED, "{freeze: {right: mark, at_office: JP}}", SHOWN))
     figures = {one.name: one for one in result.measurements}
-    there, back = directions(result.scenario, Journeys(result.trace.compact))
+    there, back = list_directions(result.scenario, Journeys(result.trace.compact))
     times = [one.settled_at - one.sent_at for one in there.journeys]
 
     assert (figures["recognised"].value, figures["legal_gap"].value) == (Fraction(1, 2), 1)
@@ -229,7 +229,7 @@ def test_the_measures_of_each_direction():
     ],
 )
 def test_so_many_silent_offices_stop_the_link_as_the_measure_of_trust_says(pieces, to_lie, to_stop):
-    there, _ = directions(scenario_of(*pieces))
+    there, _ = list_directions(scenario_of(*pieces))
 
     def crosses(stopped):
         crash = f"faults: [{{at: 0 s, crash: [{', '.join(stopped)}]}}]" if stopped else ""
@@ -260,7 +260,7 @@ def test_a_budget_ends_all_ledgers_at_one_moment():
 
 def test_one_of_several_ledgers_cannot_run_alone():
     with pytest.raises(UsageError, match="cannot run alone"):
-        run(ledgers_of(scenario_of())[0])
+        run(split_by_ledger(scenario_of())[0])
 
 
 @pytest.mark.slow

@@ -5,12 +5,12 @@ from fractions import Fraction
 import pytest
 from two_ledgers import outcomes, played, scenario_of, steps, text_of
 
-from ipchain.answers.following import of_decision, of_registry
+from ipchain.answers.following import describe_followed_decision, describe_registry
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.metrics.identities import Identities, pairs_of
-from ipchain.report.registry_summary import fits_measured, registry_measured
+from ipchain.metrics.identities import Identities, count_linkage_pairs
+from ipchain.report.registry_summary import measure_fits, measure_registry
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
@@ -105,13 +105,13 @@ def test_check_names_the_fit_and_both_changes_of_the_shipped_scenario():
 @pytest.mark.slow
 def test_the_shipped_decisions_are_refused_then_followed_and_the_matrix_says_so():
     result = run("two-constitutions")
-    cells = {(one.decision, one.sender): one for one in fits_measured(result)}
+    cells = {(one.decision, one.sender): one for one in measure_fits(result)}
     suspend, expel = cells["suspend-office", "north"], cells["expel-office", "north"]
     assert result.ok
     assert (suspend.asked, suspend.followed, expel.asked, expel.followed) == (1, 0, 1, 1)
     assert (expel.at_start.share, expel.at_end.share) == (Fraction(18, 21), 1)
     assert (cells["expel-office", "south"].test, cells["expel-office", "south"].at_end.members) == (None, 3)
-    told = of_decision(RunFacts(result), result.scenario.steps[2])
+    told = describe_followed_decision(RunFacts(result), result.scenario.steps[2])
     assert "4 of 7" in told.first
     assert "81 %" in told.more
 
@@ -141,7 +141,7 @@ def test_the_matrix_of_three_consortia_has_every_ordered_pair_with_its_own_test(
     )
     cells = {
         (one.sender, one.receiver): (one.test, one.at_end.share, one.followed, one.asked)
-        for one in fits_measured(result)
+        for one in measure_fits(result)
     }
     assert len(cells) == 6
     assert cells["west", "east"] == ("own-quota", Fraction(3, 4), 0, 1)
@@ -152,7 +152,7 @@ def test_the_matrix_of_three_consortia_has_every_ordered_pair_with_its_own_test(
 @pytest.mark.slow
 def test_the_shipped_registry_ends_with_one_identifier_everywhere_and_times_the_revocation():
     result = run("one-identity", signatures="ed25519")
-    measured = registry_measured(result)
+    measured = measure_registry(result)
     (revoked,) = measured.revocations
     assert result.ok
     assert [set(one.identifiers.values()) for one in measured.holders] == [
@@ -204,10 +204,10 @@ def test_no_limit_holds_on_a_revocation_that_has_not_arrived():
     (revocation,) = Identities(result.scenario, result.trace.compact).revocations.values()
     assert findings == [Finding.NOT_TESTED, Finding.NOT_TESTED, Finding.DOES_NOT_HOLD]
     assert "east" in revocation.counts_on
-    assert '"east"' in of_registry(RunFacts(result)).first
+    assert '"east"' in describe_registry(RunFacts(result)).first
 
 
 def test_precision_and_recall_count_pairs():
-    pairs = pairs_of([(1, "a"), (1, "a"), (1, "b"), (2, "a"), (3, "b")])
+    pairs = count_linkage_pairs([(1, "a"), (1, "a"), (1, "b"), (2, "a"), (3, "b")])
     assert (pairs.precision, pairs.recall) == (Fraction(1, 3), Fraction(1, 4))
-    assert pairs_of([(1, "a")]).precision is None
+    assert count_linkage_pairs([(1, "a")]).precision is None

@@ -7,7 +7,7 @@ from two_ledgers import BASE, EXTENDED, FILED, LICENSED, SHOWN, scenario_of, ste
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 
 SHARED = "ledgers: {west: {offices: [EM, MT, EE]}, east: {offices: [JP, KR, SG, EM]}}"
 THREE = "ledgers: {west: {offices: [EM, MT]}, east: {offices: [JP, KR]}, south: {offices: [SG, EE, JP]}}"
@@ -101,7 +101,7 @@ def test_each_ledger_gets_what_names_its_offices():
         "load: [{register: {kind: design}, rate: 1 per minute, ledger: west}]",
         "expect: [{always: same-ledger}, {at_end: {office: JP, state: up}}, {outcome: {step: file, is: final}}]",
     )
-    west, east = ledgers_of(scenario)
+    west, east = split_by_ledger(scenario)
 
     assert [[step.id for step in one.steps] for one in (west, east)] == [["file", "extend", "licence"], []]
     assert [[fault.id for fault in one.faults] for one in (west, east)] == [[], ["stop"]]
@@ -112,7 +112,7 @@ def test_each_ledger_gets_what_names_its_offices():
 def test_a_scenario_without_ledgers_is_its_only_ledger():
     healthy = load("healthy")
 
-    assert ledgers_of(healthy) == (healthy,)
+    assert split_by_ledger(healthy) == (healthy,)
 
 
 def test_an_override_changes_one_ledger_or_all():

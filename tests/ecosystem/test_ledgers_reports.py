@@ -12,10 +12,10 @@ from wording import with_grounds, wording
 
 import ipchain
 from ipchain.errors import UsageError
-from ipchain.report.charts.lanes import Captions, lay_out, text_width
+from ipchain.report.charts.lanes import Captions, estimate_text_width, lay_out_lanes
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.rights.shared_record import SharedRecord
-from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.sentences.reasons import REGISTER_REASONS
 
 ASKED = "answers: it-counts\nexpect: [{id: it-counts, outcome: {step: show, is: final}}]"
 
@@ -120,12 +120,12 @@ def test_the_authors_text_stays_text_in_the_picture():
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_picture_has_an_arrow_for_each_packet_and_no_words_overlap(two_registers, language):
     data = collect_ledgers_data(two_registers._facts, two_registers._summary, language)
-    drawing = lay_out(data, Captions(lambda text: text.in_language(language), "answer", "Faults", str, ", ".join))
+    drawing = lay_out_lanes(data, Captions(lambda text: text.in_language(language), "answer", "Faults", str, ", ".join))
     boxes = [
         (left, left + width, label.y + 15 * row, line)
         for label in drawing.labels
         for row, line in enumerate(label.lines)
-        for width in [text_width(line)]
+        for width in [estimate_text_width(line)]
         for left in [label.x - {"start": 0, "middle": width / 2, "end": width}[label.anchor]]
     ]
 
@@ -143,5 +143,5 @@ def test_a_licence_that_was_refused_at_home_is_told_with_that_reason_and_not_as_
     answer = ipchain.run(scenario_of(steps(FILED, EXTENDED, stranger, SHOWN))).answer
 
     assert "never left" in with_grounds(answer)
-    assert OF_REGISTERS["not-owner"][1:] in answer.law.en
+    assert REGISTER_REASONS["not-owner"][1:] in answer.law.en
     assert answer.remarks == ()

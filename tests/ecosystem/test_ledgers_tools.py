@@ -15,7 +15,7 @@ from ipchain.api.export import table
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.runner import run
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import cells_of, examine, parse
+from ipchain.scenario.loader import examine, load_all_cells, parse
 from ipchain.search.fuzz.campaign import play, variant_of
 from ipchain.search.shrinking.shrink import shrink
 from ipchain.trace import CertificateIssued, EntryExecuted
@@ -59,7 +59,7 @@ def test_the_resolved_file_of_a_comparison_has_the_same_cells(variants):
     again, problems = parse(dump_resolved_yaml(scenario), scenario.name)
 
     assert again is not None, [one.text() for one in problems]
-    assert [cell.ledgers for cell in cells_of(again)] == [cell.ledgers for cell in cells_of(scenario)]
+    assert [cell.ledgers for cell in load_all_cells(again)] == [cell.ledgers for cell in load_all_cells(scenario)]
 
 
 @pytest.mark.slow

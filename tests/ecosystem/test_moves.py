@@ -8,13 +8,13 @@ from two_ledgers import FILED, outcomes, played, scenario_of, seen, steps, text_
 from wording import with_grounds
 
 import ipchain
-from ipchain.answers.compose import answer_of
+from ipchain.answers.compose import build_answer
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.packets import Journeys
 from ipchain.names import SECOND
-from ipchain.report.data.title_places import title_places
-from ipchain.report.summary import TERRITORIAL
+from ipchain.report.data.title_places import list_title_locations
+from ipchain.report.summary import TERRITORIAL_NOTE
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import FaultBegan, MembersBelieved, PacketSent, PacketTaken, ProofRefused, TitleShown
@@ -67,7 +67,7 @@ def refusals(result):
 
 
 def answer(result):
-    return answer_of(RunFacts(result))
+    return build_answer(RunFacts(result))
 
 
 def remarks(result):
@@ -134,7 +134,7 @@ def test_a_sender_that_stands_still_learns_later(proof):
 )
 def test_a_hash_lock_doubles_the_title_when_the_secret_does_not_get_back_in_time(fault):
     result = played(link("hash-lock"), MOVES, faults(fault))
-    ((_, places),) = title_places(RunFacts(result))
+    ((_, places),) = list_title_locations(RunFacts(result))
 
     assert (broken(result), keepers(result)) == ({"one-title": "one-title.lock"}, ["west", "east"])
     assert "known hole" in answer(result).text()
@@ -363,7 +363,7 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
     assert "With a stopped receiver, in all 3 runs: Aurora Foods, on the record and in law." in said
     assert "notaries and a stopped sender, in the only run: Kaze Instruments, on the record and in law." in said
     for report in (said, *((folder / name).read_text(encoding="utf-8") for name in REPORTS)):
-        assert TERRITORIAL in report
+        assert TERRITORIAL_NOTE in report
 
 
 @pytest.mark.slow
@@ -375,4 +375,4 @@ def test_every_report_of_a_single_move_says_that_rights_are_territorial(tmp_path
     assert code == 0
     assert re.match(r'Did JPO take over the title to "mark"\?\nYes.*\n.*went from "west" to JPO on "east"', said)
     for report in (said, *(file.read_text(encoding="utf-8") for file in files)):
-        assert TERRITORIAL in report
+        assert TERRITORIAL_NOTE in report

@@ -230,10 +230,10 @@ class TestSameRecord:
         assert "different titles of mark" in self.broken()["same-record"]
 
     def test_an_item_that_is_counted_as_copied_and_is_not_is_found(self, monkeypatch):
-        copy_in = Registers.copy_in
+        copy_in = Registers.merge_foreign_items
         monkeypatch.setattr(
             Registers,
-            "copy_in",
+            "merge_foreign_items",
             lambda self, name, items, at: copy_in(self, name, [one for one in items if one.version == 1], at),
         )
 

@@ -7,13 +7,13 @@ import msgspec
 import pytest
 
 from ipchain.cli.app import main
-from ipchain.experiment.calibration import Pair, compare_ledgers, costed, durable_after_us
+from ipchain.experiment.calibration import LatencyPair, compare_ledgers, measure_durability_us, with_measured_costs
 from ipchain.experiment.runner import run
-from ipchain.experiment.transports import worlds_for
+from ipchain.experiment.transports import build_worlds
 from ipchain.node import measured_costs as costs
 from ipchain.node.measured_costs import Costs
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.topology import topology_of
+from ipchain.scenario_driver.topology import build_topology
 
 FREE = Costs(
     sign_ns=0, verify_ns=0, hash_ns=0, encode_ns=0, seal_ns=0, open_ns=0, sync_ns=2_000_000, hop_ns=0, broker=""
@@ -26,7 +26,7 @@ def healthy():
 
 
 def delays(scenario):
-    return {(link.sender, link.receiver): link.base_us for link in topology_of(scenario).links()}
+    return {(link.sender, link.receiver): link.base_us for link in build_topology(scenario).links()}
 
 
 @pytest.mark.slow
@@ -43,7 +43,9 @@ def test_handling_is_paid_once_for_every_message_however_long_its_route():
 def test_a_live_run_does_not_wait_for_a_cost_that_it_pays(healthy):
     dear = replace(healthy, network=replace(healthy.network, handling_us=50_000))
 
-    world, _ = worlds_for("memory", dear, watchers=lambda *_: (), signatures="ideal", keep_messages=False, speed="max")
+    world, _ = build_worlds(
+        "memory", dear, watchers=lambda *_: (), signatures="ideal", keep_messages=False, speed="max"
+    )
 
     assert world.scenario.network.handling_us == 0
 
@@ -65,17 +67,17 @@ def test_both_ways_ask_the_same_requests_and_a_wrong_cost_is_seen_to_be_off(heal
     [("median", 1_100, True), ("median", 1_101, False), ("median", 899, False), ("p95", 1_200, True), ("max", 9, None)],
 )
 def test_how_far_off_is_too_far_depends_on_the_statistic(stat, simulated_us, near):
-    assert Pair(stat, simulated_us, 1_000).is_near is near
+    assert LatencyPair(stat, simulated_us, 1_000).is_near is near
 
 
 @pytest.mark.slow
 def test_costs_of_processes_reach_the_delays_of_a_simulation(healthy):
     dear = replace(FREE, hop_ns=100_000_000)
 
-    slow = run(costed(healthy, dear, "mqtt"))
+    slow = run(with_measured_costs(healthy, dear, "mqtt"))
 
     figures = {one.name: one.stats for one in slow.measurements}
-    cheap = {one.name: one.stats for one in run(costed(healthy, FREE, "mqtt")).measurements}
+    cheap = {one.name: one.stats for one in run(with_measured_costs(healthy, FREE, "mqtt")).measurements}
     assert figures["time_to_final"]["median"] >= cheap["time_to_final"]["median"] + 200_000
 
 
@@ -83,7 +85,7 @@ def test_costs_of_processes_reach_the_delays_of_a_simulation(healthy):
 def test_what_a_disk_takes_can_be_seen_in_a_run(healthy):
     slow = replace(healthy, network=replace(healthy.network, disk_us=7_000))
 
-    assert durable_after_us(run(slow).trace) == 7_000
+    assert measure_durability_us(run(slow).trace) == 7_000
 
 
 def test_calibrate_measures_a_real_disk_and_a_real_broker(monkeypatch, tmp_path, capsys):
@@ -109,4 +111,4 @@ def test_a_disk_that_is_no_folder_is_explained(capsys, tmp_path):
 
 @pytest.mark.slow
 def test_shares_are_exact():
-    assert Pair("median", 110, 100).off == Fraction(1, 10)
+    assert LatencyPair("median", 110, 100).off == Fraction(1, 10)

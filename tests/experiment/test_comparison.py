@@ -7,14 +7,14 @@ from small_comparison import TEXT, small
 
 from ipchain.errors import ComputerError, InvariantViolation, UsageError
 from ipchain.experiment.comparisons import comparison as at_work
-from ipchain.experiment.comparisons.comparison import again, compare
-from ipchain.experiment.comparisons.comparison_run import do
-from ipchain.experiment.comparisons.estimates import Bootstrap, figures_of, weigh
+from ipchain.experiment.comparisons.comparison import compare, rebuild_comparison
+from ipchain.experiment.comparisons.comparison_run import run_task
+from ipchain.experiment.comparisons.estimates import Bootstrap, estimate_metrics, list_metric_names
 from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, answers
+from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, run_tasks
 from ipchain.experiment.processes import BugInWorker
 from ipchain.experiment.runner import run
-from ipchain.scenario.loader import cells_of
+from ipchain.scenario.loader import load_all_cells
 
 ONE = WorkerPool(jobs=1)
 
@@ -41,7 +41,7 @@ def test_every_cell_is_played_with_every_seed(whole):
 
 
 def test_a_run_of_a_comparison_is_the_run_of_its_cell(whole):
-    cell = cells_of(small())[3]
+    cell = load_all_cells(small())[3]
     alone = run(cell, seed=2)
     inside = whole.runs_of("pbft+far")[1]
     assert inside.trace_sha256 == alone.digest
@@ -59,14 +59,14 @@ def test_the_same_seed_deals_the_same_requests_in_every_cell():
 
     asked = [
         [(now, event.request) for now, event in run(cell, seed=5).trace if isinstance(event, Requested)]
-        for cell in cells_of(small())
+        for cell in load_all_cells(small())
     ]
     assert asked[0]
     assert asked.count(asked[0]) == 4
 
 
 def test_figures_beyond_the_usual_tables_are_taken_too(whole):
-    assert "throughput.p90" in figures_of(whole.runs)
+    assert "throughput.p90" in list_metric_names(whole.runs)
     assert all(one.figure("throughput.p90") is not None for one in whole.runs)
 
 
@@ -89,7 +89,7 @@ def test_strictly_a_wish_decides(whole):
 @pytest.mark.slow
 def test_what_is_asked_of_some_runs_does_not_decide_over_one():
     scenario = small(replaced={"median, below: 1 s}": "median, below: 1 us}"})
-    cell = cells_of(scenario)[0]
+    cell = load_all_cells(scenario)[0]
     assert [one.finding.name for one in run(cell, seed=1).verdicts if one.id == "quick"] == ["DOES_NOT_HOLD"]
     assert run(cell, seed=1).ok
     assert compare(scenario, where=ONE, seeds=[1]).verdict == "does-not-hold"
@@ -99,12 +99,12 @@ def test_a_comparison_is_no_single_run():
     with pytest.raises(UsageError, match="compares several cells"):
         run(small())
     with pytest.raises(UsageError, match="compares nothing"):
-        compare(cells_of(small())[0], where=ONE)
+        compare(load_all_cells(small())[0], where=ONE)
 
 
 @pytest.mark.slow
 def test_cells_and_seeds_can_be_chosen(whole):
-    choices = [cell.cell for cell in cells_of(small())][2:]
+    choices = [cell.cell for cell in load_all_cells(small())][2:]
     found = compare(small(), cells=choices, seeds=[3, 1], where=ONE)
     assert (list(found.cells), found.seeds, found.baseline) == (["pbft+near", "pbft+far"], (3, 1), "pbft+near")
     assert found.runs[0] == whole.runs_of("pbft+near")[2]
@@ -144,7 +144,7 @@ def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
     found = compare(small(), where=ONE, cache=RunCache(cache))
     assert found.made == 4
     assert same(found, whole)
-    monkeypatch.setattr("ipchain.experiment.comparisons.workers.do", lambda _task: 1 / 0)
+    monkeypatch.setattr("ipchain.experiment.comparisons.workers.run_task", lambda _task: 1 / 0)
     assert same(compare(small(), where=ONE, cache=RunCache(cache)), whole)
 
 
@@ -221,9 +221,9 @@ def test_a_run_that_left_another_trace_than_before_is_a_bug(tmp_path, monkeypatc
         for task in tasks:
             from msgspec.structs import replace as changed
 
-            yield task, changed(do(task), trace_sha256="b" * 64)
+            yield task, changed(run_task(task), trace_sha256="b" * 64)
 
-    monkeypatch.setattr(at_work, "answers", planted)
+    monkeypatch.setattr(at_work, "run_tasks", planted)
     with pytest.raises(InvariantViolation, match=r"run\.same-seed-same-trace"):
         compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], fresh=True)
 
@@ -234,9 +234,9 @@ def test_a_run_cut_short_by_its_own_limit_is_shown_and_not_kept(tmp_path, monkey
         for task in tasks:
             from msgspec.structs import replace as changed
 
-            yield task, changed(do(task), ended="budget")
+            yield task, changed(run_task(task), ended="budget")
 
-    monkeypatch.setattr(at_work, "answers", planted)
+    monkeypatch.setattr(at_work, "run_tasks", planted)
     path = tmp_path / "runs.jsonl"
     found = compare(small(), where=ONE, cache=RunCache(path), seeds=[1])
     assert (len(found.runs), len(RunCache(path))) == (4, 0)
@@ -252,7 +252,7 @@ def tasks_of(monkeypatch, **compared):
         seen.extend(tasks)
         return iter(())
 
-    monkeypatch.setattr(at_work, "answers", lambda tasks, where, gate: _Closing(watching(tasks, where, gate)))
+    monkeypatch.setattr(at_work, "run_tasks", lambda tasks, where, gate: _Closing(watching(tasks, where, gate)))
     compare(small(), where=ONE, **compared)
     monkeypatch.undo()
     return seen
@@ -271,25 +271,25 @@ class _Closing:
 
 def test_a_worker_with_another_program_or_other_data_refuses(monkeypatch):
     (task, *_) = tasks_of(monkeypatch, seeds=[1])
-    assert do(task).seed == 1
+    assert run_task(task).seed == 1
     for wrong, said in (
         (replace(task, program="0" * 64), "another version of ipchain"),
         (replace(task, data="0" * 64), "another version of data of offices"),
     ):
         with pytest.raises(ComputerError, match=said):
-            list(answers([wrong], ONE, StartGate()))
+            list(run_tasks([wrong], ONE, StartGate()))
 
 
 def test_a_bug_in_a_worker_comes_back_with_its_traceback(monkeypatch):
     (task, *_) = tasks_of(monkeypatch, seeds=[1])
     with pytest.raises(BugInWorker, match=r"(?s)Traceback.*ScenarioError"):
-        list(answers([replace(task, text=replace(task.text, source=b"nothing"))], ONE, StartGate()))
+        list(run_tasks([replace(task, text=replace(task.text, source=b"nothing"))], ONE, StartGate()))
 
 
 def test_a_closed_gate_lets_nothing_through(monkeypatch):
     tasks = tasks_of(monkeypatch, seeds=[1])
     gate = StartGate()
-    found = answers(tasks, ONE, gate)
+    found = run_tasks(tasks, ONE, gate)
     next(found)
     gate.close()
     assert list(found) == []
@@ -299,7 +299,7 @@ def test_a_closed_gate_lets_nothing_through(monkeypatch):
 
 
 def test_kept_runs_are_judged_again_without_playing(whole):
-    found = again(
+    found = rebuild_comparison(
         small(),
         whole.runs[::-1],
         cells=tuple(whole.cells),
@@ -314,7 +314,7 @@ def test_kept_runs_are_judged_again_without_playing(whole):
 def test_differences_are_taken_seed_by_seed_and_adjusted_together(whole):
     runs = {name: whole.runs_of(name) for name in whole.cells}
     figures = whole.comparing.figures
-    found = weigh(runs, figures, "raft+near", Bootstrap(1, resamples=200))
+    found = estimate_metrics(runs, figures, "raft+near", Bootstrap(1, resamples=200))
     assert len(found.by_cell) == 12
     assert len(found.differences) == 9
     messages = figures[1]
@@ -327,6 +327,6 @@ def test_differences_are_taken_seed_by_seed_and_adjusted_together(whole):
 def test_an_interval_does_not_depend_on_what_else_is_asked_for(whole):
     runs = {name: whole.runs_of(name) for name in whole.cells}
     figures = whole.comparing.figures
-    every = weigh(runs, figures, "raft+near", Bootstrap(1, resamples=200))
-    alone = weigh({"pbft+far": runs["pbft+far"]}, figures[1:2], "pbft+far", Bootstrap(1, resamples=200))
+    every = estimate_metrics(runs, figures, "raft+near", Bootstrap(1, resamples=200))
+    alone = estimate_metrics({"pbft+far": runs["pbft+far"]}, figures[1:2], "pbft+far", Bootstrap(1, resamples=200))
     assert alone.by_cell[0] in every.by_cell

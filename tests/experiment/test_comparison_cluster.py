@@ -11,7 +11,7 @@ import ipchain
 from ipchain.errors import ComputerError
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.comparison.questions import short_reply
+from ipchain.report.comparison.questions import build_short_reply
 
 
 @pytest.fixture
@@ -32,8 +32,8 @@ def cluster():
 @pytest.mark.filterwarnings("ignore::UserWarning")
 def test_on_two_workers_of_a_cluster_the_rows_are_the_same(cluster):
     asking = small(TEXT + "ask: [always: same-ledger, metric: throughput]\n")
-    here = compare(asking, where=WorkerPool(jobs=1), reader=short_reply)
-    there = compare(asking, where=WorkerPool(scheduler=cluster), reader=short_reply)
+    here = compare(asking, where=WorkerPool(jobs=1), reader=build_short_reply)
+    there = compare(asking, where=WorkerPool(scheduler=cluster), reader=build_short_reply)
     assert all(run.replies for run in there.runs)
     assert there.made == 12
     assert replace(there, made=0) == replace(here, made=0)

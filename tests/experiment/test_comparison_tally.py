@@ -6,7 +6,7 @@ import pytest
 from msgspec import structs
 
 from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun
-from ipchain.experiment.comparisons.tally import Asked, checks_of, word_of_cell, word_of_run, worst
+from ipchain.experiment.comparisons.tally import Asked, find_worst_verdict, judge_cell, judge_run, tally_checks
 from ipchain.scenario.sections.expectations import ALL_RUNS, Runs
 
 WORDS = {"+": "holds", "-": "does-not-hold", "?": "not-tested"}
@@ -42,7 +42,7 @@ def check(told, asked=ALL_RUNS, cells=("a",), **more):
     signs = told if isinstance(told, tuple) else (told,)
     made = [run for cell, row in zip(cells, signs, strict=True) for run in runs(cell, row)]
     wanted = Asked("it", more.get("needed", True), asked)
-    (found,) = checks_of({cell: [wanted] for cell in cells}, range(1, len(signs[0]) + 1), made)
+    (found,) = tally_checks({cell: [wanted] for cell in cells}, range(1, len(signs[0]) + 1), made)
     return found
 
 
@@ -100,7 +100,7 @@ def test_every_run_is_asked_cell_by_cell():
 
 def guarantee(told, signs):
     made = runs("a", told, signs)
-    return checks_of({"a": [Asked("it", needed=True)]}, range(1, len(told) + 1), made)
+    return tally_checks({"a": [Asked("it", needed=True)]}, range(1, len(told) + 1), made)
 
 
 def test_a_guarantee_that_found_nothing_to_check_is_not_held_against_a_run():
@@ -113,11 +113,11 @@ def test_a_guarantee_that_found_nothing_to_check_is_not_held_against_a_run():
 def test_a_guarantee_that_was_idle_everywhere_is_not_tested_and_decides_nothing():
     checks = guarantee("+++", "???")
     assert (checks[1].word, checks[1].cell("a").is_idle) == ("not-tested", True)
-    assert word_of_cell(checks, "a") == "holds"
+    assert judge_cell(checks, "a") == "holds"
 
 
 def test_a_broken_guarantee_decides():
-    assert word_of_cell(guarantee("+++", "+-+"), "a") == "does-not-hold"
+    assert judge_cell(guarantee("+++", "+-+"), "a") == "does-not-hold"
 
 
 def test_a_guarantee_decides_only_where_it_is_promised():
@@ -128,27 +128,27 @@ def test_a_guarantee_decides_only_where_it_is_promised():
         for run, word, severity in ((weak, "does-not-hold", "should"), (strong, "holds", "must"))
     )
     asked = {"a": [Asked("it", needed=True)], "b": [Asked("it", needed=True)]}
-    checks = checks_of(asked, [1], [weak, strong])
+    checks = tally_checks(asked, [1], [weak, strong])
     told = [(one.id, one.needed, one.word, [part.cell for part in one.cells]) for one in checks[1:]]
     assert told == [("ledger", True, "holds", ["b"]), ("ledger", False, "does-not-hold", ["a"])]
-    assert [word_of_cell(checks, cell) for cell in "ab"] == ["holds", "holds"]
-    assert word_of_run(weak, asked["a"]) == "holds"
+    assert [judge_cell(checks, cell) for cell in "ab"] == ["holds", "holds"]
+    assert judge_run(weak, asked["a"]) == "holds"
 
-    strict = checks_of(asked, [1], [weak, strong], strict=True)
-    assert [word_of_cell(strict, cell) for cell in "ab"] == ["does-not-hold", "holds"]
-    assert word_of_run(weak, asked["a"], strict=True) == "does-not-hold"
+    strict = tally_checks(asked, [1], [weak, strong], strict=True)
+    assert [judge_cell(strict, cell) for cell in "ab"] == ["does-not-hold", "holds"]
+    assert judge_run(weak, asked["a"], strict=True) == "does-not-hold"
 
 
 def test_a_wish_decides_nothing():
-    (found,) = checks_of({"a": [Asked("it", needed=False)]}, [1, 2], runs("a", "+-"))
+    (found,) = tally_checks({"a": [Asked("it", needed=False)]}, [1, 2], runs("a", "+-"))
     assert found.word == "does-not-hold"
-    assert word_of_cell([found], "a") == "not-tested"
+    assert judge_cell([found], "a") == "not-tested"
 
 
 def test_a_cell_without_checks_has_nothing_to_judge():
-    assert word_of_cell([], "a") == "nothing-to-judge"
-    assert worst([]) == "nothing-to-judge"
-    assert worst(["holds", "nothing-to-judge"]) == "holds"
+    assert judge_cell([], "a") == "nothing-to-judge"
+    assert find_worst_verdict([]) == "nothing-to-judge"
+    assert find_worst_verdict(["holds", "nothing-to-judge"]) == "holds"
 
 
 @pytest.mark.parametrize(
@@ -162,10 +162,10 @@ def test_a_cell_without_checks_has_nothing_to_judge():
 )
 def test_a_single_run_is_judged_by_what_every_run_must_show(sign, asked, word):
     (one,) = runs("a", sign)
-    assert word_of_run(one, [asked]) == word
+    assert judge_run(one, [asked]) == word
 
 
 def test_checks_stand_in_the_stated_order():
     made = [*runs("a", "+"), *runs("b", "+")]
     cells = {"a": [Asked("it", needed=True)], "b": [Asked("first", needed=True), Asked("it", needed=True)]}
-    assert [one.id for one in checks_of(cells, [1], made, ["first", "it"])] == ["first", "it"]
+    assert [one.id for one in tally_checks(cells, [1], made, ["first", "it"])] == ["first", "it"]

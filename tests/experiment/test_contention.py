@@ -8,13 +8,13 @@ from ipchain.consensus.raft.core import RaftCore
 from ipchain.experiment.runner import run
 from ipchain.names import SECOND
 from ipchain.random_streams import RandomStream
-from ipchain.search.fuzz.schedule import drawn, with_contested_right
+from ipchain.search.fuzz.schedule import draw_schedule, with_contested_right
 from ipchain.trace import CopyConfirmed
 
 
 def told(model, seed):
     """The verdict on the answers of a drawn schedule with a contested right."""
-    scenario = drawn(model, seed, draw=1)
+    scenario = draw_schedule(model, seed, draw=1)
     if not any(step.id.startswith("contested") for step in scenario.steps):
         scenario = with_contested_right(scenario, RandomStream(seed, "contention"), 4 * SECOND)
     verdicts = {one.id: one for one in run(scenario, keep_messages=False).verdicts}

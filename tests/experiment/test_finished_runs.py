@@ -11,9 +11,9 @@ from ipchain.experiment.comparisons.finished_runs import (
     Finding,
     FinishedRun,
     RunCache,
-    key_of,
-    line_of,
-    read_line,
+    compute_cache_key,
+    decode_cache_line,
+    encode_cache_line,
 )
 
 FOUND = Finding(
@@ -40,43 +40,54 @@ def run(seed=7, **changes):
 
 
 def test_a_line_gives_back_the_very_run():
-    line = line_of("k", run())
+    line = encode_cache_line("k", run())
     assert line.count(b"\n") == 1
-    assert read_line(line, "here") == ("k", run())
+    assert decode_cache_line(line, "here") == ("k", run())
     assert run().figure("throughput.mean") == Fraction(617, 300)
     assert (run().figure("office_lag.max"), run().finding("other")) == (None, None)
 
 
 def test_every_single_changed_byte_is_detected():
     """No byte of a record can change without the record being refused."""
-    line = line_of("k", run())[:-1]
+    line = encode_cache_line("k", run())[:-1]
     for place in range(len(line)):
         for other in (line[place] ^ 1, line[place] ^ 32):
             changed = line[:place] + bytes([other]) + line[place + 1 :]
             if changed != line:
                 with pytest.raises(DamagedRecord, match="this run is done again"):
-                    read_line(changed, "here:1")
+                    decode_cache_line(changed, "here:1")
 
 
 def test_a_record_under_another_key_is_refused():
     """Swapped keys would substitute one run for another."""
-    line = line_of("k", run())
+    line = encode_cache_line("k", run())
     with pytest.raises(DamagedRecord, match="here:3: the record was changed"):
-        read_line(line.replace(b'"key":"k"', b'"key":"l"'), "here:3")
+        decode_cache_line(line.replace(b'"key":"k"', b'"key":"l"'), "here:3")
 
 
 def test_a_record_without_its_seal_checked_would_pass():
     """A planted fault: the decoder alone takes a changed verdict for a sound record."""
-    changed = line_of("k", run()).replace(b'"holds"', b'"does-not-hold"')
+    changed = encode_cache_line("k", run()).replace(b'"holds"', b'"does-not-hold"')
     raw = msgspec.json.decode(changed)["run"]
     assert msgspec.convert(raw, FinishedRun).findings[0].word == "does-not-hold"
     with pytest.raises(DamagedRecord):
-        read_line(changed, "here")
+        decode_cache_line(changed, "here")
 
 
 def test_keys_depend_on_every_value_and_not_on_their_order():
-    assert key_of(a=1, b=[2]) == key_of(b=[2], a=1)
-    assert len({key_of(a=1), key_of(a=2), key_of(b=1), key_of(a="1"), key_of(a=[1])}) == 5
+    assert compute_cache_key(a=1, b=[2]) == compute_cache_key(b=[2], a=1)
+    assert (
+        len(
+            {
+                compute_cache_key(a=1),
+                compute_cache_key(a=2),
+                compute_cache_key(b=1),
+                compute_cache_key(a="1"),
+                compute_cache_key(a=[1]),
+            }
+        )
+        == 5
+    )
 
 
 # ---- the shelf ----------------------------------------------------------------------------------

@@ -6,7 +6,7 @@ from ipchain.adversary.catalogue import is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
 from ipchain.node.wire.garbling import CARRIED_LIKE
-from ipchain.node.wire.kinds import kinds_of
+from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.scenario.loader import parse
 from ipchain.trace import Lost
 
@@ -40,7 +40,7 @@ def garbled(model, behaviour, seed=1):
 def test_whatever_an_office_says_has_its_place_on_a_line_that_changes_bytes(model):
     behaviour = "twins" if is_possible_under("twins", model) else "stale"
     seen = garbled(model, behaviour)
-    placed = {kind.message.__name__ for kind in kinds_of(model)} | {kind.__name__ for kind in CARRIED_LIKE}
+    placed = {kind.message.__name__ for kind in list_message_kinds(model)} | {kind.__name__ for kind in CARRIED_LIKE}
 
     assert seen
     assert seen <= placed

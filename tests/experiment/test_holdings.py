@@ -11,8 +11,8 @@ from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
-from ipchain.metrics.coexisting_marks import coexisting_marks
-from ipchain.metrics.licence_conflicts import licence_conflicts
+from ipchain.metrics.coexisting_marks import find_coexisting_marks
+from ipchain.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.rights import importing
 from ipchain.rights.acts import ACTS
 from ipchain.scenario.describing.writer import dump_resolved_yaml, self_contained
@@ -83,8 +83,8 @@ def test_steps_deal_with_existing_rights_under_every_model(model, written):
     result = run(written(f"consensus: {model}\nholdings: {{GB: marks.csv}}\n{body}"))
     assert (failing(result), result.finding) == ([], Finding.HOLDS)
     records = result.trace.compact
-    assert licence_conflicts(records).noticed == (("rival", "101-2/licence-1"),)
-    assert [(one.later, one.earlier) for one in coexisting_marks(result.scenario, records)] == [("new", "102")]
+    assert find_licence_conflicts(records).noticed == (("rival", "101-2/licence-1"),)
+    assert [(one.later, one.earlier) for one in find_coexisting_marks(result.scenario, records)] == [("new", "102")]
 
 
 @pytest.mark.slow

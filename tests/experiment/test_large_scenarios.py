@@ -5,7 +5,7 @@ import pytest
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.messages import gather_messages
-from ipchain.scenario.files import LARGE, shipped_scenarios
+from ipchain.scenario.files import LARGE, list_shipped_scenarios
 from ipchain.scenario.loader import load
 
 SIX = ("china", "united-states", "japan", "korea", "europe", "germany")
@@ -22,7 +22,7 @@ SHORTENED: dict[str, tuple[str, ...]] = {
 
 
 def test_every_large_scenario_has_a_shortened_copy():
-    assert {name for name, _ in shipped_scenarios(with_large=True) if name.startswith(LARGE)} == set(SHORTENED)
+    assert {name for name, _ in list_shipped_scenarios(with_large=True) if name.startswith(LARGE)} == set(SHORTENED)
 
 
 @pytest.mark.slow

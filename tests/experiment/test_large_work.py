@@ -8,16 +8,16 @@ from msgspec.structs import replace as changed
 from ipchain.encoding import encode
 from ipchain.experiment.runner import run
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.replayed_registers import replay
+from ipchain.metrics.replayed_registers import prepare_replay
 from ipchain.office import footprint
 from ipchain.office.messages import SubmissionRecord
-from ipchain.report.data.interop import MOST_OFFICES, shown
+from ipchain.report.data.interop import MAX_TABLE_OFFICES, build_interop_data
 from ipchain.report.data.run import collect_run_data
 from ipchain.rights import growing_lists, register, right
 from ipchain.rights.cached_execution import SharedActs
 from ipchain.rights.growing_lists import GrowingLists
 from ipchain.rights.register import Registers
-from ipchain.scenario.checking.estimate import estimate, work_of
+from ipchain.scenario.checking.estimate import estimate_run_cost, estimate_work
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import load, parse
 from ipchain.simulation.world import SimulatedWorld
@@ -52,7 +52,7 @@ def test_an_idle_month_is_told_to_skip_and_then_fits_its_budget():
     assert "skip_quiet" in advice.advice[0]
     skipping, problems = parsed(f"{MONTH}skip_quiet: yes")
     assert not problems
-    assert 20 * estimate(skipping).disk_bytes < estimate(parsed(MONTH)[0]).disk_bytes
+    assert 20 * estimate_run_cost(skipping).disk_bytes < estimate_run_cost(parsed(MONTH)[0]).disk_bytes
 
 
 def test_a_busy_run_is_not_told_to_skip():
@@ -65,7 +65,7 @@ def test_a_busy_run_is_not_told_to_skip():
 def test_the_estimate_counts_about_the_entries_and_messages_of_the_run(model):
     keys = "offices: 7\nduration: 10 min\nload: [{register: {kind: trade-mark}, rate: 3 / min, share: equal}]\n"
     scenario, _ = parsed(f"{keys}consensus: {model}")
-    work, trace = work_of(scenario, scenario.duration_us), run(scenario, measured=False).trace
+    work, trace = estimate_work(scenario, scenario.duration_us), run(scenario, measured=False).trace
     assert 1 / 2 < work.copies / len(trace.only(EntryExecuted)) < 2
     assert 1 / 2 < work.deliveries / sum(trace.counts.values()) < 2
 
@@ -117,7 +117,7 @@ steps:
 def test_no_entry_is_left_out_if_one_was_refused_for_the_number_of_another():
     scenario, _ = parsed(THREE + MIXED % "")
     records, laws = run(scenario, measured=False).trace.compact, {one.code: one.legal for one in scenario.offices}
-    plain, clashing = replay(records, laws, None), replay(records, laws, None)
+    plain, clashing = prepare_replay(records, laws, None), prepare_replay(records, laws, None)
     *before, last = plain.entries
     clashing.entries = (*before, changed(last, outcome="refused", reason="number-used"))
     plain.keep_only({last.right})
@@ -129,8 +129,8 @@ def test_no_entry_is_left_out_if_one_was_refused_for_the_number_of_another():
 def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
     result = run(parsed("offices: 24\nduration: 8 s\nload: [{register: {kind: trade-mark}, rate: 1 / s}]")[0])
     found = Interoperability(result.scenario, result.trace.compact, result.on_record)
-    page = shown(found, load_standards())
-    assert len(page.pairs) == MOST_OFFICES * (MOST_OFFICES - 1) == len(page.routes) < len(found.losses)
+    page = build_interop_data(found, load_standards())
+    assert len(page.pairs) == MAX_TABLE_OFFICES * (MAX_TABLE_OFFICES - 1) == len(page.routes) < len(found.losses)
     trips = found.losses.values()
     assert page.round_trip == (sum(one.equal for one in trips), sum(one.fields for one in trips))
     assert changed(page, other_routes=None).round_trip < page.round_trip
@@ -151,7 +151,7 @@ def test_offices_that_agree_share_the_work_on_records_refusals_and_dealings(monk
     assert all(other[height] is remarks for other in others for height, remarks in first.items())
     meter, whole = Meter(), [(0, scenario.duration_us + 1)]
     for code, host in world.hosts.items():
-        footprint.count_store(meter, code, host.records, scenario.duration_us)
+        footprint.measure_store_growth(meter, code, host.records, scenario.duration_us)
         assert world.trace.stored.inside(code, whole) == meter.inside(code, whole)
 
 
@@ -167,7 +167,7 @@ def test_an_office_sees_only_its_own_of_the_shared_dealings():
 @pytest.mark.slow
 def test_a_licence_is_encoded_a_few_times_and_the_trace_is_that_of_encoding_all(monkeypatch):
     scenario, _ = parsed(LICENCES)
-    encoded = counted(monkeypatch, right, "_plain_licence")
+    encoded = counted(monkeypatch, right, "_flatten_licence")
     digest, few = run(scenario, measured=False).digest, len(encoded)
     monkeypatch.setattr(growing_lists, "LONG", 10**9)
     assert run(scenario, measured=False).digest == digest

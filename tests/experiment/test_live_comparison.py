@@ -8,7 +8,7 @@ from small_comparison import small
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.comparison.folder import file_comparison, read_comparison
+from ipchain.report.comparison.folder import read_comparison, save_comparison
 from ipchain.report.provenance import Invocation
 
 
@@ -40,7 +40,7 @@ def test_a_live_comparison_finds_what_a_simulated_one_finds(cells, cache):
 @pytest.mark.slow
 def test_it_is_filed_as_live_and_another_one_goes_beside_it(cells, cache, tmp_path):
     def file(comparison):
-        return file_comparison(
+        return save_comparison(
             comparison, tmp_path, Invocation(("ipchain",), datetime.now(UTC), 1), "ipchain run small"
         )
 

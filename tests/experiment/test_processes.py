@@ -10,7 +10,7 @@ from functools import partial
 
 import pytest
 
-from ipchain.cli.deadline import terminated_like_interrupted
+from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.errors import ComputerError
 from ipchain.experiment.processes import BugInWorker, Processes, can_fork, check_interrupt
 
@@ -72,7 +72,7 @@ def test_a_worker_leaves_interruption_to_its_parent_and_its_bugs_and_death_are_r
         workers.start(0, word)
         return workers.take()[1]
 
-    with terminated_like_interrupted(), Processes(partial(act, tmp_path), 1) as workers:
+    with treat_termination_as_interrupt(), Processes(partial(act, tmp_path), 1) as workers:
         assert result("signals") == [signal.SIG_IGN, signal.SIG_DFL, set()]
         workers.start(7, "loop")
         workers.interrupt()

@@ -10,7 +10,7 @@ from msgspec.structs import replace as changed
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.run_tables import decisions_table, requests_table, votes_table
+from ipchain.report.run_tables import build_decisions_table, build_requests_table, build_votes_table
 from ipchain.trace import BallotTaken, EntryExecuted, MotionDecided, Trace
 
 
@@ -42,8 +42,8 @@ def test_no_writer_believes_what_a_dishonest_office_reports_of_a_motion():
     (motion,) = data.governance.motions
 
     assert sorted(ballot.choice for ballot in motion.ballots) == ["no", "yes", "yes", "yes"]
-    assert [row["ballot"] for row in rows(votes_table(facts))] == [ballot.choice for ballot in motion.ballots]
-    assert [row["outcome"] for row in rows(decisions_table(facts))] == [motion.outcome] == ["adopted"]
+    assert [row["ballot"] for row in rows(build_votes_table(facts))] == [ballot.choice for ballot in motion.ballots]
+    assert [row["outcome"] for row in rows(build_decisions_table(facts))] == [motion.outcome] == ["adopted"]
 
 
 def test_a_request_that_was_signed_again_has_the_outcome_of_its_last_entry():
@@ -54,7 +54,7 @@ def test_a_request_that_was_signed_again_has_the_outcome_of_its_last_entry():
 
     facts = RunFacts(with_events(liars(), refused_first))
 
-    (row,) = [row for row in rows(requests_table(facts)) if row["request"] == "sale"]
+    (row,) = [row for row in rows(build_requests_table(facts)) if row["request"] == "sale"]
     assert (row["outcome"], row["reason"]) == (facts.outcome("sale"), "") == ("final", "")
 
 

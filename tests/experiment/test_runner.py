@@ -7,15 +7,20 @@ from types import FunctionType, ModuleType, SimpleNamespace
 
 import pytest
 
-from ipchain.checkers.judge import GUARANTEES, NotJudged
+from ipchain.checkers.guarantee_catalogue import GUARANTEES, NotJudged
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.errors import InvariantViolation
 from ipchain.experiment import runner
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.experiment.runner import run
 from ipchain.names import DAY, MILLISECOND, SECOND
-from ipchain.scenario.loader import cells_of, load
+from ipchain.scenario.loader import load, load_all_cells
 from ipchain.scenario.model import Budget
 from ipchain.scenario.sections.expectations import Always, Eventually, Expectation
 from ipchain.simulation.world import SimulatedWorld
@@ -23,14 +28,14 @@ from ipchain.trace import BlockCommitted, OfficeStarted, RunEnded, journal
 
 
 def scenario(*, expect=(), **changes):
-    offices = office_codes(3)
-    made = generated_scenario(
+    offices = generate_office_codes(3)
+    made = generate_scenario(
         RaftSettings(),
         offices,
-        uniform_network(20 * MILLISECOND, jitter_us=0, disk_us=1_000),
+        build_uniform_network(20 * MILLISECOND, jitter_us=0, disk_us=1_000),
         seed=3,
         duration_us=12 * SECOND,
-        load=(filings(Fraction(2), offices, 4 * SECOND, 8 * SECOND),),
+        load=(build_filing_load(Fraction(2), offices, 4 * SECOND, 8 * SECOND),),
         faults=(),
     )
     return replace(made, expect=tuple(expect), **changes)
@@ -42,7 +47,7 @@ def always(guarantee="one-owner", **changes):
 
 def impossible():
     """No entry of such a step ever comes."""
-    check = Eventually("entry", office_codes(3), "no-such-step")
+    check = Eventually("entry", generate_office_codes(3), "no-such-step")
     return Expectation("impossible", "eventually", check, "should", "", "", "", 20, within_us=SECOND)
 
 
@@ -61,7 +66,7 @@ def test_a_run_has_verdicts_a_finding_and_the_digest_of_its_trace():
     assert not result.interrupted
     assert result.digest == result.trace.digest()
     assert result.ended_at_us == 12 * SECOND
-    assert sorted(result.ledgers) == sorted(office_codes(3))
+    assert sorted(result.ledgers) == sorted(generate_office_codes(3))
 
 
 def test_equal_seeds_give_equal_digests_and_other_seeds_others():
@@ -107,8 +112,8 @@ def test_the_wall_time_covers_the_checkers(slow, monkeypatch):
     monkeypatch.setattr(Slow, slow, take_an_hour)
     monkeypatch.setitem(GUARANTEES, "one-owner", lambda *_: Slow("raft"))
     monkeypatch.setattr(runner, "time", SimpleNamespace(monotonic_ns=lambda: clock.ns))
-    monkeypatch.setattr(runner, "SHOWN_TOGETHER", 64)
-    monkeypatch.setattr(journal, "SHOWN_TOGETHER", 64)
+    monkeypatch.setattr(runner, "READER_BATCH_SIZE", 64)
+    monkeypatch.setattr(journal, "READER_BATCH_SIZE", 64)
     whole = run(scenario(), wall_time_us=10**18)
     calls, clock.calls = clock.calls, 0
     result = run(scenario(), wall_time_us=60 * SECOND)
@@ -245,6 +250,6 @@ parties: {{aurora: {{name: Aurora, home: EM}}}}
 steps: [{{id: file, at: 1 s, register: {{right: mark, kind: trade-mark, at_office: EM, owner: aurora}}}}]
 expect: [{{id: refused, outcome: {{step: file, is: refused}}, runs: at least 1}}]
 """)
-    result = run(cells_of(load(path))[0])
+    result = run(load_all_cells(load(path))[0])
     assert [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD] == ["refused"]
     assert result.finding is not Finding.DOES_NOT_HOLD

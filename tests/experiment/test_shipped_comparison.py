@@ -4,7 +4,7 @@ import pytest
 
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.comparison.build_summary import comparison_summary
+from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import load
 
 
@@ -25,7 +25,7 @@ def test_every_cell_holds_and_every_expectation_is_put_to_the_test(slice_of_it):
 
 @pytest.mark.slow
 def test_it_shows_what_it_is_there_to_show(slice_of_it):
-    summary = comparison_summary(slice_of_it)
+    summary = summarize_comparison(slice_of_it)
     means = {(figure.name, cell.cell): cell.mean.value for figure in summary.figures for cell in figure.cells}
     for vote in ("equal", "weighted"):
         raft, pbft = means["messages_per_final.mean", f"raft+{vote}"], means["messages_per_final.mean", f"pbft+{vote}"]

@@ -9,13 +9,13 @@ from msgspec.structs import replace as changed
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.metrics.deals import Deals
-from ipchain.metrics.legal_effect import legal_effects
-from ipchain.metrics.licence_conflicts import licence_conflicts
+from ipchain.metrics.legal_effect import collect_legal_effects
+from ipchain.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.rights import legal_effect as effect_rules
 from ipchain.rights import recorded_dealings as recorded
 from ipchain.rights import settling
 from ipchain.rights.legal_effect import LegalEffect
-from ipchain.rights.licences import collisions
+from ipchain.rights.licences import find_conflicting_licences
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.model import Scenario
 
@@ -62,7 +62,7 @@ def test_real_offices_behave_lawfully_and_parties_are_invented(name):
 class TestTheLicenceMatrix:
     @pytest.mark.slow
     def test_every_one_of_the_eleven_gives_a_reason_and_a_source(self):
-        rows = legal_effects(played("licence-record-matrix").trace.records).of("record-licence")
+        rows = collect_legal_effects(played("licence-record-matrix").trace.records).of("record-licence")
         assert len(rows) == 11
         assert all(row.shown.reason and row.shown.grounds[0][2] for row in rows)
         reasons = {row.shown.office: row.shown.reason for row in rows}
@@ -73,18 +73,18 @@ class TestTheLicenceMatrix:
     @pytest.mark.slow
     def test_a_ledger_that_claims_effect_everywhere_is_caught(self, monkeypatch):
         """The naive ledger of use case 11: entered once, so it has effect."""
-        honest = effect_rules.effect_of
+        honest = effect_rules.find_legal_effect
 
         def naive(dealing, profile, route, today):
             found = honest(dealing, profile, route, today)
             return LegalEffect(found.effect, "yes", dealing.entered_on, "made-by-entry", grounds=found.grounds)
 
-        monkeypatch.setattr(recorded, "effect_of", naive)
+        monkeypatch.setattr(recorded, "find_legal_effect", naive)
         assert {"effect-in-three-of-eleven", "effect-since"} <= failed(run(scenario("licence-record-matrix")))
 
     @pytest.mark.slow
     def test_the_coverage_is_three_of_eleven_with_nothing_unknown(self):
-        coverage = legal_effects(played("licence-record-matrix").trace.records).coverage("record-licence")
+        coverage = collect_legal_effects(played("licence-record-matrix").trace.records).coverage("record-licence")
         assert (coverage.unknown, str(coverage.share)) == ((), "3/11")
 
 
@@ -111,7 +111,7 @@ class TestTheTransfer:
         assert {"ru-refuses", "the-portfolio-is-half-sold", "no-effect-at-ru"} <= failed(run(made))
 
     def test_the_gap_is_measured_in_days_of_the_calendar_and_in_time_of_the_run(self):
-        effects = legal_effects(played("cross-office-transfer").trace.records)
+        effects = collect_legal_effects(played("cross-office-transfer").trace.records)
         (japan,) = effects.of("sale-at-jp")
         assert japan.gap_days == 98
         assert 0 < japan.held_after_us < 5_000_000
@@ -122,7 +122,9 @@ class TestTheTransfer:
 class TestTheOppositions:
     @pytest.mark.slow
     def test_calling_every_mark_settled_on_registration_is_caught(self, monkeypatch):
-        monkeypatch.setattr(recorded, "settled_on", lambda part, _mode, _on: settling.protected_on(part))
+        monkeypatch.setattr(
+            recorded, "find_settlement_date", lambda part, _mode, _on: settling.find_first_protected_day(part)
+        )
         assert {"when-it-is-safe", "the-second-mark-is-open"} <= failed(run(scenario("opposition-mix")))
 
 
@@ -137,7 +139,7 @@ class TestThePriority:
 class TestTheConflicts:
     @pytest.mark.slow
     def test_every_true_conflict_is_noticed_and_nothing_is_refused_wrongly(self):
-        found = licence_conflicts(played("licence-conflict").trace.records)
+        found = find_licence_conflicts(played("licence-conflict").trace.records)
         assert set(found.true) == {
             ("second-in-switzerland", "first-in-switzerland"),
             ("simple-in-switzerland", "first-in-switzerland"),
@@ -152,18 +154,18 @@ class TestTheConflicts:
     @pytest.mark.slow
     def test_a_register_that_looks_at_no_goods_refuses_wrongly_and_is_caught(self, monkeypatch):
         def all_goods(licence, others):
-            return collisions(changed(licence, goods=()), [changed(other, goods=()) for other in others])
+            return find_conflicting_licences(changed(licence, goods=()), [changed(other, goods=()) for other in others])
 
-        monkeypatch.setattr("ipchain.rights.dealing.collisions", all_goods)
+        monkeypatch.setattr("ipchain.rights.dealing.find_conflicting_licences", all_goods)
         result = run(scenario("licence-conflict"))
         assert "other-goods-do-not-conflict" in failed(result)
-        assert licence_conflicts(result.trace.records).false_rejections == ("clothing-in-switzerland",)
+        assert find_licence_conflicts(result.trace.records).false_rejections == ("clothing-in-switzerland",)
 
     @pytest.mark.slow
     def test_a_register_that_overlooks_conflicts_is_caught(self, monkeypatch):
-        monkeypatch.setattr("ipchain.rights.dealing.collisions", lambda _licence, _others: ())
+        monkeypatch.setattr("ipchain.rights.dealing.find_conflicting_licences", lambda _licence, _others: ())
         result = run(scenario("licence-conflict"))
         assert "switzerland-stops-the-second" in failed(result)
-        found = licence_conflicts(result.trace.records)
+        found = find_licence_conflicts(result.trace.records)
         assert found.true
         assert not found.noticed

@@ -27,13 +27,20 @@ from ipchain.experiment.validation import (
     small_lies,
     split_votes,
 )
-from ipchain.experiment.validation.authenticators import authenticators, power
+from ipchain.experiment.validation.authenticators import count_authenticators, fit_exponent
 from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
-from ipchain.experiment.validation.failing_leader import until_the_next_decision
-from ipchain.experiment.validation.rows import Rerun, Standing, between, equal, near, over_processors
+from ipchain.experiment.validation.failing_leader import weigh_messages_until_decision
+from ipchain.experiment.validation.rows import (
+    Progress,
+    Rerun,
+    compare_between,
+    compare_equal,
+    compare_near,
+    map_in_parallel,
+)
 from ipchain.names import SECOND
 from ipchain.report import progress as now_and_then
-from ipchain.report.validation import lines_while_it_runs
+from ipchain.report.validation import build_validation_progress
 
 
 @pytest.mark.slow
@@ -56,19 +63,19 @@ def test_every_measurement_names_its_source_and_its_conditions():
 
 
 def test_a_row_holds_up_to_its_bound_and_not_beyond():
-    assert [near("", 200, ours, "ms", 10).finding for ours in (180, 220, 221)] == [
+    assert [compare_near("", 200, ours, "ms", 10).finding for ours in (180, 220, 221)] == [
         Finding.HOLDS,
         Finding.HOLDS,
         Finding.DOES_NOT_HOLD,
     ]
-    assert between("", 5, 6.1, "%", (4, 6), "").finding is Finding.DOES_NOT_HOLD
-    assert equal("", 24, 25).finding is Finding.DOES_NOT_HOLD
-    assert near("", 200, 150, "ms", 10).deviation == -0.25
-    assert equal("", "stalls", "stalls").deviation is None
+    assert compare_between("", 5, 6.1, "%", (4, 6), "").finding is Finding.DOES_NOT_HOLD
+    assert compare_equal("", 24, 25).finding is Finding.DOES_NOT_HOLD
+    assert compare_near("", 200, 150, "ms", 10).deviation == -0.25
+    assert compare_equal("", "stalls", "stalls").deviation is None
 
 
 def test_a_measurement_holds_when_it_has_rows_and_none_breaks():
-    one, held, broken = MEASUREMENTS["V1"], equal("", 1, 1), equal("", 1, 2)
+    one, held, broken = MEASUREMENTS["V1"], compare_equal("", 1, 1), compare_equal("", 1, 2)
 
     assert Rerun(one, (held, held)).finding is Finding.HOLDS
     assert Rerun(one, (held, broken)).finding is Finding.DOES_NOT_HOLD
@@ -77,16 +84,16 @@ def test_a_measurement_holds_when_it_has_rows_and_none_breaks():
 
 @pytest.mark.parametrize("extent", ["quick", "whole"])
 def test_cases_come_back_in_their_order_with_any_workers(extent):
-    assert list(over_processors(abs, (-3, 2, -1), extent)) == [(-3, 3), (2, 2), (-1, 1)]
+    assert list(map_in_parallel(abs, (-3, 2, -1), extent)) == [(-3, 3), (2, 2), (-1, 1)]
 
 
 def test_a_long_measurement_says_now_and_then_how_far_it_is(monkeypatch):
     clock = count(0, 15 * SECOND * 1000)
     monkeypatch.setattr(now_and_then.time, "monotonic_ns", lambda: next(clock))
     said = StringIO()
-    look = lines_while_it_runs(said, MEASUREMENTS["V14"])
-    look(equal("", 0, 0))
-    look(Standing(3, 64))
+    look = build_validation_progress(said, MEASUREMENTS["V14"])
+    look(compare_equal("", 0, 0))
+    look(Progress(3, 64))
 
     assert said.getvalue() == "    V14  1 figure after 15 s\n    V14  1 figure, 3 of 64 parts of the next after 30 s\n"
 
@@ -151,8 +158,10 @@ def test_the_examples_for_measurements_of_ones_own_run_and_give_sensible_figures
 
 def test_questions_of_everybody_to_everybody_make_a_failing_hotstuff_leader_too_dear_to_pass(monkeypatch):
     def grows():
-        weigh = partial(authenticators, threshold=True)
-        return power((16, 64), [until_the_next_decision("hotstuff", members, weigh) for members in (16, 64)])
+        weigh = partial(count_authenticators, threshold=True)
+        return fit_exponent(
+            (16, 64), [weigh_messages_until_decision("hotstuff", members, weigh) for members in (16, 64)]
+        )
 
     assert grows() < 1.1
     monkeypatch.setattr(CatchUpSession, "ask_leaders", CatchUpSession.ask)
@@ -189,22 +198,22 @@ def test_a_quorum_of_two_thirds_rounded_down_gives_decisions_too_early_to_pass(m
 @pytest.mark.slow
 def test_a_quorum_of_2f_and_1_forks_the_ledger_of_six_offices_without_any_liar(monkeypatch):
     """Two halves of three decide apart: 2f + 1 is a quorum for n = 3f + 1 only."""
-    assert resilience.under_lies(("pbft", 6, 0)) == "one ledger"
+    assert resilience.run_with_twins(("pbft", 6, 0)) == "one ledger"
 
     monkeypatch.setattr(committee, "byzantine_quorum", lambda size: 2 * ((size - 1) // 3) + 1)
-    assert resilience.under_lies(("pbft", 6, 0)) == "two ledgers"
+    assert resilience.run_with_twins(("pbft", 6, 0)) == "two ledgers"
 
 
 def test_small_lies_find_a_quorum_of_2f_more_often_than_any_lies_do(monkeypatch):
     """The published finding about where to look for such faults."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
 
-    small, arbitrary = (sum(small_lies.forks(seed, 1, 1, scope) for seed in range(60)) for scope in ("small", "any"))
+    small, arbitrary = (sum(small_lies.has_fork(seed, 1, 1, scope) for seed in range(60)) for scope in ("small", "any"))
     assert small > arbitrary
 
 
 def test_a_leader_that_never_steps_down_stalls_where_the_published_one_makes_room(monkeypatch):
-    assert partial_lines.play("raft", "quorum lost", {})[0] == "goes on"
+    assert partial_lines.run_case("raft", "quorum lost", {})[0] == "goes on"
 
     monkeypatch.setattr(leading, "check_quorum", lambda *_: None)
-    assert partial_lines.play("raft", "quorum lost", {})[0] == "stalls"
+    assert partial_lines.run_case("raft", "quorum lost", {})[0] == "stalls"

@@ -5,11 +5,11 @@ import json
 import pytest
 from jsonschema import Draft202012Validator
 
-from ipchain.cli.filing import action_of
-from ipchain.gateway.acts import read_act
+from ipchain.cli.filing import parse_action
+from ipchain.gateway.acts import parse_act
 from ipchain.gateway.openapi import openapi
 from ipchain.gateway.refusals import Refusal
-from ipchain.rights.action_fields import fields_of
+from ipchain.rights.action_fields import list_action_fields
 from ipchain.rights.actions import VERBS
 
 OFFICES = ("AU", "EM")
@@ -47,12 +47,12 @@ def example(name, kind):
 
 
 def examples(verb):
-    return {name: example(name, kind) for name, kind in fields_of(verb).items()}
+    return {name: example(name, kind) for name, kind in list_action_fields(verb).items()}
 
 
 def is_taken(verb, body):
     try:
-        read_act(verb, json.dumps(body).encode(), OFFICES)
+        parse_act(verb, json.dumps(body).encode(), OFFICES)
     except Refusal:
         return False
     return True
@@ -74,7 +74,7 @@ def disagreements(verb, components):
 def test_an_act_with_every_field_is_that_of_the_command_line(verb):
     given = examples(verb)
     raw = json.dumps({name: value for name, (value, _) in given.items()}).encode()
-    assert read_act(verb, raw, OFFICES) == action_of(
+    assert parse_act(verb, raw, OFFICES) == parse_action(
         verb, tuple(f"{name}={typed}" for name, (_, typed) in given.items())
     )
 
@@ -93,7 +93,7 @@ def test_a_planted_loose_schema_is_seen():
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_a_body_that_windows_saved_is_read(encoding):
-    assert read_act("renew", '{"right": "商标"}'.encode(encoding), OFFICES).right == "商标"
+    assert parse_act("renew", '{"right": "商标"}'.encode(encoding), OFFICES).right == "商标"
 
 
 @pytest.mark.parametrize(
@@ -103,5 +103,5 @@ def test_a_body_that_windows_saved_is_read(encoding):
 )
 def test_what_is_no_act_is_refused(raw):
     with pytest.raises(Refusal) as refused:
-        read_act("renew", raw, OFFICES)
+        parse_act("renew", raw, OFFICES)
     assert refused.value.response().status_code == 400

@@ -15,7 +15,7 @@ from gateway_harness import API, BEARER, TOKEN, Answer, blocks_in, gateway_of, m
 from node_network import mark, open_network
 
 from ipchain.gateway.link import OfficeLink
-from ipchain.gateway.server import MOST_CONNECTIONS, MOST_HEAD_BYTES, MOST_OPEN, Gateway
+from ipchain.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway
 from ipchain.office.confidential_request import confidential_request, deposit_request
 
 XML = {"Accept": "application/xml"}
@@ -155,8 +155,8 @@ def test_a_filing_that_offers_http2_keeps_its_body(gateway):
 
 
 def test_address_and_headers_have_a_limit(gateway):
-    assert gateway.get(f"/rights?q={'x' * (MOST_HEAD_BYTES - 1000)}").status == 200
-    assert gateway.get(f"/rights?q={'x' * MOST_HEAD_BYTES}").code == (431, "too-long")
+    assert gateway.get(f"/rights?q={'x' * (MAX_HEAD_BYTES - 1000)}").status == 200
+    assert gateway.get(f"/rights?q={'x' * MAX_HEAD_BYTES}").code == (431, "too-long")
 
 
 def test_a_fault_of_the_gateway_has_the_usual_form_and_is_raised_for_the_log(tmp_path, monkeypatch):
@@ -174,10 +174,10 @@ def test_a_fault_of_the_gateway_has_the_usual_form_and_is_raised_for_the_log(tmp
 
 def test_open_streams_and_silent_connections_shut_nobody_out(gateway):
     with ExitStack() as held:
-        streams = [held.enter_context(gateway.stream("", BEARER)) for _ in range(MOST_OPEN["streams"] + 1)]
-        assert [one.status for one in streams] == [*[200] * MOST_OPEN["streams"], 429]
+        streams = [held.enter_context(gateway.stream("", BEARER)) for _ in range(MAX_OPEN["streams"] + 1)]
+        assert [one.status for one in streams] == [*[200] * MAX_OPEN["streams"], 429]
         address = ("127.0.0.1", gateway.port)
-        silent = [held.enter_context(socket.create_connection(address, 60)) for _ in range(MOST_CONNECTIONS)]
+        silent = [held.enter_context(socket.create_connection(address, 60)) for _ in range(MAX_CONNECTIONS)]
         assert gateway.file("crowded", "register", mark_named("crowded")).status == 200
         assert (silent[0].recv(1), next(blocks_in(streams[0]))["entries"][0]["right"]) == (b"", "crowded")
 

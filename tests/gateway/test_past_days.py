@@ -11,7 +11,7 @@ from gateway_harness import API, BEARER, gateway_of, mark_named
 from msgspec import Struct, msgpack
 from node_network import open_network, until
 
-from ipchain.cli.filing import action_of, enter
+from ipchain.cli.filing import parse_action, submit_request
 from ipchain.office.used_references import ListedEntry
 
 OFFICES = ("AU", "EM", "JP", "US")
@@ -22,8 +22,8 @@ def file(network, office, words, on, reference=None, *, as_json=True):
     """The reply of `ipchain node file`."""
     verb, *details = words.split()
     with redirect_stdout(io.StringIO()) as output:
-        action = action_of(verb, tuple(details))
-        enter(office, network.data(office), action, reference, date.fromisoformat(on), json=as_json)
+        action = parse_action(verb, tuple(details))
+        submit_request(office, network.data(office), action, reference, date.fromisoformat(on), json=as_json)
     return json.loads(output.getvalue()) if as_json else output.getvalue()
 
 

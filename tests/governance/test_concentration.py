@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 from ipchain.governance import concentration
 from ipchain.governance.concentration import (
     THIRD,
+    compute_shares,
     effective_number,
     entropy_bits,
     evenness,
@@ -15,7 +16,6 @@ from ipchain.governance.concentration import (
     hhi,
     max_share,
     nakamoto_coefficient,
-    shares,
 )
 from ipchain.governance.errors import NegativeWeight, NoPositiveWeight, ThresholdOutOfRange
 
@@ -65,7 +65,7 @@ def test_the_nakamoto_coefficient_is_the_smallest_group_above_the_threshold(x, t
 def test_the_measures_stay_in_their_ranges(x):
     n = len(x)
 
-    assert sum(shares(x)) == 1
+    assert sum(compute_shares(x)) == 1
     assert F(10_000, n) <= hhi(x) <= 10_000
     assert 1 <= effective_number(x) <= n
     assert 0 <= gini(x) <= F(n - 1, n)
@@ -92,7 +92,7 @@ def test_equal_holders_are_perfectly_even():
     assert isclose(evenness([7] * 5), 1)
 
 
-@pytest.mark.parametrize("measure", [shares, gini, hhi, effective_number, entropy_bits, evenness])
+@pytest.mark.parametrize("measure", [compute_shares, gini, hhi, effective_number, entropy_bits, evenness])
 def test_nothing_to_share_and_less_than_nothing_are_refused(measure):
     for nothing in ([], [0, 0]):
         with pytest.raises(NoPositiveWeight) as told:

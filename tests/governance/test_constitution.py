@@ -12,10 +12,10 @@ from ipchain.governance.constitution import (
     RotatingChair,
     TwoChamber,
     Weighted,
-    electorate_of,
-    electorates_over_turns,
+    build_electorate,
+    list_electorates_by_turn,
 )
-from ipchain.governance.electorate import Chamber, Electorate, Rule, one_each, votes
+from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import (
     GovernanceError,
     NamedTwice,
@@ -40,7 +40,7 @@ def chamber(*weights, quota=None):
 
 
 def needed(constitution, kind="upgrade"):
-    electorate = electorate_of(constitution, kind)
+    electorate = build_electorate(constitution, kind)
     return [electorate.needed(chamber, chamber.total) for chamber in electorate.chambers]
 
 
@@ -82,7 +82,9 @@ def test_a_kind_of_decision_can_have_its_own_rule():
 
 
 def test_a_chamber_can_have_its_own_quota():
-    model = TwoChamber(Chamber("offices", one_each(THREE), F(11, 20)), Chamber("people", votes({A: 90, B: 5, C: 5})))
+    model = TwoChamber(
+        Chamber("offices", assign_one_vote_each(THREE), F(11, 20)), Chamber("people", votes({A: 90, B: 5, C: 5}))
+    )
 
     assert needed(Constitution(THREE, model, Rule(quota=F(13, 20)))) == [2, 65]
 
@@ -90,13 +92,13 @@ def test_a_chamber_can_have_its_own_quota():
 def test_who_has_no_votes_is_not_entitled_unless_by_veto():
     weights = votes({A: 2, B: 0})
 
-    assert electorate_of(Constitution(THREE, Weighted(weights)), "upgrade").entitled == (A,)
-    assert electorate_of(Constitution(THREE, Weighted(weights), Rule(veto=(C,))), "upgrade").entitled == (A, C)
+    assert build_electorate(Constitution(THREE, Weighted(weights)), "upgrade").entitled == (A,)
+    assert build_electorate(Constitution(THREE, Weighted(weights), Rule(veto=(C,))), "upgrade").entitled == (A, C)
 
 
 def test_a_lead_decides_alone_or_together_with_all_others():
-    alone = electorate_of(Constitution(THREE, LeadOffice(B)), "upgrade")
-    together = electorate_of(Constitution(THREE, LeadOffice(B, alone=False)), "upgrade")
+    alone = build_electorate(Constitution(THREE, LeadOffice(B)), "upgrade")
+    together = build_electorate(Constitution(THREE, LeadOffice(B, alone=False)), "upgrade")
 
     assert alone.entitled == (B,)
     assert together.entitled == THREE
@@ -112,15 +114,15 @@ def test_more_than_a_share_never_asks_more_of_a_lead_or_a_chair_than_its_one_vot
 
 def test_the_chair_changes_by_time_and_comes_round_again():
     constitution = Constitution(THREE, RotatingChair((C, A), 10 * SECOND))
-    chairs = [electorate_of(constitution, "upgrade", moment * SECOND).entitled for moment in (0, 9, 10, 19, 20)]
+    chairs = [build_electorate(constitution, "upgrade", moment * SECOND).entitled for moment in (0, 9, 10, 19, 20)]
 
     assert chairs == [(C,), (C,), (A,), (A,), (C,)]
-    assert electorate_of(constitution, "upgrade", 10 * SECOND - 1).entitled == (C,)
-    assert [electorate.entitled for electorate in electorates_over_turns(constitution, "upgrade")] == [(C,), (A,)]
+    assert build_electorate(constitution, "upgrade", 10 * SECOND - 1).entitled == (C,)
+    assert [electorate.entitled for electorate in list_electorates_by_turn(constitution, "upgrade")] == [(C,), (A,)]
 
 
 def test_other_models_have_one_electorate_at_all_times():
-    assert len(electorates_over_turns(Constitution(THREE), "upgrade")) == 1
+    assert len(list_electorates_by_turn(Constitution(THREE), "upgrade")) == 1
 
 
 def test_every_model_has_the_name_that_scenario_files_use():
@@ -149,7 +151,7 @@ IMPOSSIBLE = [
     ),
     (
         "one chamber only",
-        lambda: Constitution(THREE, TwoChamber(Chamber("one", one_each(THREE)), chamber(1, 1, quota=F(2)))),
+        lambda: Constitution(THREE, TwoChamber(Chamber("one", assign_one_vote_each(THREE)), chamber(1, 1, quota=F(2)))),
         QuotaUnreachable,
     ),
     ("a quota of nothing", lambda: Rule(quota=F(0)), QuotaOutOfRange),

@@ -15,13 +15,13 @@ from ipchain.checkers.verdict import Finding
 from ipchain.encoding import encode
 from ipchain.experiment.runner import run
 from ipchain.governance import tally
-from ipchain.governance.constitution import Constitution, TwoChamber, electorate_of
-from ipchain.governance.electorate import Chamber, Electorate, Rule, one_each
-from ipchain.governance.fit import offices_needed
-from ipchain.governance.game import blocking_game, game_of, rival_groups
+from ipchain.governance.constitution import Constitution, TwoChamber, build_electorate
+from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each
+from ipchain.governance.fit import count_offices_needed
+from ipchain.governance.game import build_blocking_game, build_voting_game, find_disjoint_winning_coalitions
 from ipchain.governance.motions import ChangeRules, Motion, decode_act, encode_act
-from ipchain.governance.power import fewest_to_decide, power_of
-from ipchain.scenario.describing.vote_forecast import forecast_votes, power_facts
+from ipchain.governance.power import compute_power, fewest_to_decide
+from ipchain.scenario.describing.vote_forecast import compute_power_facts, forecast_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import MotionDecided
@@ -54,26 +54,26 @@ def all_ballots(offices):
 @pytest.mark.parametrize("seed", range(40))
 def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     electorate = drawn(seed)
-    offices, game = electorate.entitled, game_of(electorate)
-    ends = [(cast, tally.outcome_of(electorate, cast)) for cast in all_ballots(offices)]
+    offices, game = electorate.entitled, build_voting_game(electorate)
+    ends = [(cast, tally.decide_outcome(electorate, cast)) for cast in all_ballots(offices)]
     for cast, outcome in ends:
-        assert ballot_recount.result(electorate, cast) == outcome
+        assert ballot_recount.count_result(electorate, cast) == outcome
         assert outcome != "adopted" or len(cast) >= electorate.rule.present * len(offices)
     for cast, outcome in ends[:: 1 + len(ends) // 30]:
         later = {end for more, end in ends if cast.items() <= more.items()}
-        assert tally.certain_outcome(electorate, cast) == (outcome if len(later) == 1 else None)
+        assert tally.find_certain_outcome(electorate, cast) == (outcome if len(later) == 1 else None)
     assert fewest_to_decide(electorate) == min(len(cast) for cast, outcome in ends if outcome == "adopted")
     failed = (cast for cast, outcome in ends if outcome != "adopted")
-    assert blocking_game(electorate).fewest_to_block == min(
+    assert build_blocking_game(electorate).fewest_to_block == min(
         len(offices) - Counter(cast.values())["yes"] for cast in failed
     )
-    power = power_of(game)
+    power = compute_power(game)
     assert (game.veto_players, game.fewest_to_block) == (power.veto_players, power.fewest_to_block)
     for cast, outcome in ends:
         if len(cast) == len(offices) and "abstain" not in cast.values():
             assert game.wins(office for office in cast if cast[office] == "yes") == (outcome == "adopted")
     groups = (set(group) for size in range(len(offices)) for group in combinations(offices, size))
-    found = rival_groups(game)
+    found = find_disjoint_winning_coalitions(game)
     assert bool(found) == any(game.wins(group) and game.wins(set(offices) - group) for group in groups)
     assert not found or (all(map(game.wins, found)) and not set(found[0]) & set(found[1]))
 
@@ -137,8 +137,8 @@ def test_a_change_without_a_quorum_has_its_released_bytes():
 
 def test_a_follower_asks_for_its_own_quorum():
     rule = Rule(quota_of="cast", present=Fraction(1, 2))
-    assert offices_needed("own-quota", rule, 7, cast=3) > 7
-    assert offices_needed("own-quota", rule, 7, cast=4) == 3
+    assert count_offices_needed("own-quota", rule, 7, cast=3) > 7
+    assert count_offices_needed("own-quota", rule, 7, cast=4) == 3
 
 
 LINKED = """duration: 1 min
@@ -174,7 +174,7 @@ def test_a_follower_that_misses_its_quorum_says_so(tmp_path):
 
 def test_a_quorum_lets_an_office_block_by_absence_and_changes_no_share_of_power(tmp_path):
     text = "offices: [EM, IT, PL]\ngovernance: {model: weighted, weights: {EM: 7, IT: 1, PL: 1}, present: 100 %}\n"
-    facts = power_facts(load(written(tmp_path, f"duration: 5 s\n{text}")).governance.constitution, "upgrade")
+    facts = compute_power_facts(load(written(tmp_path, f"duration: 5 s\n{text}")).governance.constitution, "upgrade")
     assert (facts.veto_players, facts.fewest_to_decide) == (("EM", "IT", "PL"), 3)
     assert (facts.largest_share, facts.fewest_if_all_vote) == (1, 1)
 
@@ -245,9 +245,9 @@ def test_the_indices_of_the_nice_council():
     states = tuple(f"S{place:02}" for place in range(27))
     model = TwoChamber(
         Chamber("votes", tuple(zip(states, NICE, strict=True)), Fraction(255, 345)),
-        Chamber("states", one_each(states), Fraction(14, 27)),
+        Chamber("states", assign_one_vote_each(states), Fraction(14, 27)),
     )
-    power = power_of(game_of(electorate_of(Constitution(states, model), "upgrade")))
+    power = compute_power(build_voting_game(build_electorate(Constitution(states, model), "upgrade")))
     for place, (member, weight) in enumerate(zip(power.members, NICE, strict=True)):
         others = NICE[:place] + NICE[place + 1 :]
         assert member.swings == winning_among(others, 255 - weight, 13) - winning_among(others, 255, 14)

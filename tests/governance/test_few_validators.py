@@ -10,17 +10,17 @@ from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.experiment.certificates import certificates_of
+from ipchain.experiment.certificates import export_certificates
 from ipchain.experiment.runner import run
 from ipchain.experiment.runner import run as run_scenario
-from ipchain.experiment.transports import check_plays_live
+from ipchain.experiment.transports import check_can_run_live
 from ipchain.governance.constitution import Constitution
 from ipchain.identity.keys import Ed25519Signer, simulated_seed
 from ipchain.interop.certificate import ISSUER_UNKNOWN, NOT_PROVEN, VOUCHER_WRONG, vouch
 from ipchain.interop.certificate_file import read_certificate
-from ipchain.interop.consortium_keys import SIGNER_CHANGED, fault_of, keys_text
-from ipchain.node.keys import consortium_of
-from ipchain.scenario.completing.guarantees import byzantine_offices, is_within_fault_bound
+from ipchain.interop.consortium_keys import SIGNER_CHANGED, check_certificate_file, format_keys_file
+from ipchain.node.keys import build_consortium
+from ipchain.scenario.completing.guarantees import find_byzantine_offices, is_within_fault_bound
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
@@ -230,30 +230,30 @@ def test_a_member_without_a_seat_writes_a_certificate_that_verifies(model, tmp_p
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_only_validators_vouch(model):
     scenario = story(model, CERTIFIED, seconds=5)
-    ((_, _, file, keys),) = certificates_of(scenario)
+    ((_, _, file, keys),) = export_certificates(scenario)
     shown = file.certificate
     alone = replace(file, certificate=replace(shown, vouchers=()))
     own = vouch(
         shown.header.digest, shown.index, Ed25519Signer("DE", file.network, simulated_seed(scenario.seed, "DE"))
     )
 
-    assert (shown.issuer, fault_of(file, keys)) == ("DE", "")
-    assert fault_of(alone, keys) == NOT_PROVEN
-    assert fault_of(alone.with_voucher("DE", own), keys) == VOUCHER_WRONG
-    assert fault_of(file, replace(keys, other_members=("AU", "GB"))) == ISSUER_UNKNOWN
+    assert (shown.issuer, check_certificate_file(file, keys)) == ("DE", "")
+    assert check_certificate_file(alone, keys) == NOT_PROVEN
+    assert check_certificate_file(alone.with_voucher("DE", own), keys) == VOUCHER_WRONG
+    assert check_certificate_file(file, replace(keys, other_members=("AU", "GB"))) == ISSUER_UNKNOWN
 
 
 def test_the_certificate_of_an_expelled_member_must_be_issued_again():
-    ((_, _, file, keys),) = certificates_of(story("raft", CERTIFIED + motion("expel", 5, "expel", "DE")))
+    ((_, _, file, keys),) = export_certificates(story("raft", CERTIFIED + motion("expel", 5, "expel", "DE")))
 
     assert (keys.other_members, keys.former_other_members) == (("AU", "GB"), ("DE",))
-    assert fault_of(file, keys) == SIGNER_CHANGED
+    assert check_certificate_file(file, keys) == SIGNER_CHANGED
 
 
 def test_keys_without_such_members_do_not_mention_them():
-    ((_, _, _, keys),) = certificates_of(loaded(f"{OFFICES}duration: 5 s\nsteps:\n{CERTIFIED}"))
+    ((_, _, _, keys),) = export_certificates(loaded(f"{OFFICES}duration: 5 s\nsteps:\n{CERTIFIED}"))
 
-    assert b"other_members" not in keys_text(keys)
+    assert b"other_members" not in format_keys_file(keys)
 
 
 # ---- links --------------------------------------------------------------------------------------
@@ -307,9 +307,9 @@ def test_real_offices_refuse_members_that_do_not_order():
     scenario = story("raft", CERTIFIED)
 
     with pytest.raises(UsageError, match="do not order"):
-        check_plays_live(scenario, has_bytes=False)
+        check_can_run_live(scenario, has_bytes=False)
     with pytest.raises(UsageError, match="do not order"):
-        consortium_of("few", scenario, {})
+        build_consortium("few", scenario, {})
 
 
 @pytest.mark.parametrize(("count", "codes"), [(30, []), (31, ["W651"])])
@@ -336,7 +336,7 @@ def test_only_the_fifth_draw_has_members_that_do_not_order_and_they_raise_no_ala
 def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
     schedule = schedule_of(model, seed, draw=5)
 
-    assert next(step for step in schedule.steps if step.id == "issue").act.at_office in byzantine_offices(schedule)
+    assert next(step for step in schedule.steps if step.id == "issue").act.at_office in find_byzantine_offices(schedule)
     assert play(schedule).broken == ()
 
 

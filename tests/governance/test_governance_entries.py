@@ -18,7 +18,7 @@ from ipchain.governance.motions import (
     Upgrade,
     decode_act,
     encode_act,
-    motion_of,
+    get_motion_name,
 )
 from ipchain.rights.actions import VERBS as RIGHTS_VERBS
 
@@ -39,7 +39,7 @@ def test_every_act_has_one_verb_and_comes_back_from_its_bytes(act):
     verb, payload = encode_act(act)
 
     assert decode_act(verb, payload) == act
-    assert motion_of(act) == "m"
+    assert get_motion_name(act) == "m"
 
 
 def test_no_verb_of_governance_is_one_of_rights():

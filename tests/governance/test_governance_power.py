@@ -22,7 +22,7 @@ from small_games import (
 from ipchain.governance import coalitions as enumeration
 from ipchain.governance import coalitions as packing
 from ipchain.governance import power as swings_module
-from ipchain.governance.coalitions import minimal_blocking, minimal_winning
+from ipchain.governance.coalitions import count_minimal_blocking, count_minimal_winning
 from ipchain.governance.constitution import (
     Constitution,
     LeadOffice,
@@ -30,12 +30,18 @@ from ipchain.governance.constitution import (
     RotatingChair,
     TwoChamber,
     Weighted,
-    electorate_of,
+    build_electorate,
 )
-from ipchain.governance.electorate import Chamber, Rule, one_each, votes
+from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import GameTooLarge, GovernanceError
-from ipchain.governance.game import Game, Threshold, game_of
-from ipchain.governance.power import counts_of, mean_shapley_shubik, power_of, power_over_turns, voice_gap
+from ipchain.governance.game import Game, Threshold, build_voting_game
+from ipchain.governance.power import (
+    compute_power,
+    compute_power_over_turns,
+    compute_vote_power_gap,
+    count_coalitions,
+    mean_shapley_shubik,
+)
 from ipchain.names import OfficeId
 
 F = Fraction
@@ -65,7 +71,7 @@ VECTORS = [
 
 @pytest.mark.parametrize(("weights", "needed", "swing", "bz", "ss"), VECTORS)
 def test_the_five_games_worked_out_by_hand(weights, needed, swing, bz, ss):
-    power = power_of(weighted(*weights, needed=needed))
+    power = compute_power(weighted(*weights, needed=needed))
 
     assert [member.swings for member in power.members] == swing
     assert banzhaf(power) == bz
@@ -74,7 +80,7 @@ def test_the_five_games_worked_out_by_hand(weights, needed, swing, bz, ss):
 
 def test_luxembourg_had_a_vote_and_no_power_in_the_council_of_1958():
     """Weights 4, 4, 4, 2, 2, 1 and 12 of 17 needed (EEC treaty of 1957, Article 148)."""
-    power = power_of(weighted(4, 4, 4, 2, 2, 1, needed=12))
+    power = compute_power(weighted(4, 4, 4, 2, 2, 1, needed=12))
 
     assert banzhaf(power) == [F(5, 21)] * 3 + [F(3, 21)] * 2 + [0]
     assert shapley(power) == [F(7, 30)] * 3 + [F(3, 20)] * 2 + [0]
@@ -90,7 +96,7 @@ def security_council():
 
 def test_the_security_council_has_the_published_indices():
     """Shapley-Shubik 0.1963 and 0.00186; Banzhaf 0.1669 and 0.0165."""
-    power = power_of(game_of(electorate_of(security_council(), "upgrade")))
+    power = compute_power(build_voting_game(build_electorate(security_council(), "upgrade")))
     permanent, elected = power.members[0], power.members[14]
 
     assert permanent.shapley_shubik == F(421, 2145)
@@ -104,8 +110,8 @@ def test_the_security_council_has_the_published_indices():
 
 def test_the_security_council_is_the_weighted_game_7_to_1_with_39():
     """A textbook equivalence: the veto written as weights gives the same power."""
-    as_rule = power_of(game_of(electorate_of(security_council(), "upgrade")))
-    as_weights = power_of(weighted(*[7] * 5, *[1] * 10, needed=39))
+    as_rule = compute_power(build_voting_game(build_electorate(security_council(), "upgrade")))
+    as_weights = compute_power(weighted(*[7] * 5, *[1] * 10, needed=39))
 
     assert as_rule == as_weights
 
@@ -114,7 +120,7 @@ def test_the_security_council_is_the_weighted_game_7_to_1_with_39():
     ("players", "needed", "act"), [(6, 4, F(22, 64)), (6, 6, F(1, 64)), (6, 1, F(63, 64)), (7, 5, F(29, 128))]
 )
 def test_the_power_to_act_of_equal_members(players, needed, act):
-    assert power_of(weighted(*[1] * players, needed=needed)).act == act
+    assert compute_power(weighted(*[1] * players, needed=needed)).act == act
 
 
 # ---- seven offices, equal and weighted ----------------------------------------------------------
@@ -124,7 +130,7 @@ WEIGHTS = votes(dict(zip(SEVEN, (30, 15, 15, 20, 5, 10, 5), strict=True)))
 
 
 def test_among_seven_equal_offices_nobody_blocks_alone():
-    power = power_of(game_of(electorate_of(Constitution(SEVEN), "suspend-office")))
+    power = compute_power(build_voting_game(build_electorate(Constitution(SEVEN), "suspend-office")))
 
     assert power.veto_players == ()
     assert (power.fewest_to_block, power.fewest_to_decide) == (3, 5)
@@ -133,12 +139,12 @@ def test_among_seven_equal_offices_nobody_blocks_alone():
 
 def test_an_office_with_30_percent_of_the_votes_can_block_alone_and_has_41_percent_of_the_power():
     constitution = Constitution(SEVEN, Weighted(WEIGHTS), Rule(quota=F(75, 100)))
-    power = power_of(game_of(electorate_of(constitution, "suspend-office")))
+    power = compute_power(build_voting_game(build_electorate(constitution, "suspend-office")))
 
     assert power.veto_players == ("QM",)
     assert (power.fewest_to_block, power.fewest_to_decide) == (1, 4)
     assert round(float(power.of(OfficeId("QM")).shapley_shubik), 2) == 0.41
-    assert voice_gap(power, WEIGHTS) == max(
+    assert compute_vote_power_gap(power, WEIGHTS) == max(
         abs(member.banzhaf - F(dict(WEIGHTS)[member.office], 100)) for member in power.members
     )
 
@@ -150,9 +156,9 @@ def test_an_office_with_30_percent_of_the_votes_can_block_alone_and_has_41_perce
 @settings(max_examples=150, deadline=None)
 @given(games())
 def test_every_coalition_counted_by_hand_gives_the_same(game):
-    power = power_of(game)
+    power = compute_power(game)
     winning = winning_sets(game)
-    counts = counts_of(game)
+    counts = count_coalitions(game)
     n = len(game.players)
 
     assert counts.wins == by_size(winning, n)
@@ -171,7 +177,7 @@ def test_every_coalition_counted_by_hand_gives_the_same(game):
 @settings(max_examples=60, deadline=None)
 @given(games(most_players=5))
 def test_every_order_gone_through_gives_the_same_shapley_shubik_index(game):
-    assert shapley(power_of(game)) == shapley_shubik(game)
+    assert shapley(compute_power(game)) == shapley_shubik(game)
 
 
 @pytest.mark.slow
@@ -180,25 +186,25 @@ def test_every_order_gone_through_gives_the_same_shapley_shubik_index(game):
 def test_minimal_coalitions_are_those_that_can_spare_nobody(game):
     n = len(game.players)
 
-    assert minimal_winning(game) == by_size(minimal(winning_sets(game)), n)
-    assert minimal_blocking(game) == by_size(minimal(blocking_sets(game)), n)
+    assert count_minimal_winning(game) == by_size(minimal(winning_sets(game)), n)
+    assert count_minimal_blocking(game) == by_size(minimal(blocking_sets(game)), n)
 
 
 @settings(max_examples=80, deadline=None)
 @given(games())
 def test_counting_by_sums_and_coalition_by_coalition_agree(game):
-    by_sums, minimals = counts_of(game), (minimal_winning(game), minimal_blocking(game))
+    by_sums, minimals = count_coalitions(game), (count_minimal_winning(game), count_minimal_blocking(game))
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(packing, "MOST_STEPS", 0)
-        assert counts_of(game) == by_sums
-        assert (minimal_winning(game), minimal_blocking(game)) == minimals
+        patch.setattr(packing, "MAX_STEPS", 0)
+        assert count_coalitions(game) == by_sums
+        assert (count_minimal_winning(game), count_minimal_blocking(game)) == minimals
 
 
 @pytest.mark.slow
 @settings(max_examples=50, deadline=None)
 @given(games())
 def test_shares_of_power_make_a_whole_and_absolutes_follow_from_swings(game):
-    power = power_of(game)
+    power = compute_power(game)
 
     assert sum(banzhaf(power)) == sum(shapley(power)) == 1
     for member in power.members:
@@ -217,9 +223,12 @@ def test_shares_of_power_make_a_whole_and_absolutes_follow_from_swings(game):
 
 def constitutions():
     members = offices(6)
-    first = Chamber("offices", one_each(members))
+    first = Chamber("offices", assign_one_vote_each(members))
     second = Chamber("people", votes(dict(zip(members, (9, 7, 4, 2, 1, 1), strict=True))), F(13, 20))
-    north, south = Chamber("north", one_each(members[:3])), Chamber("south", one_each(members[3:]))
+    north, south = (
+        Chamber("north", assign_one_vote_each(members[:3])),
+        Chamber("south", assign_one_vote_each(members[3:])),
+    )
     half = Rule(quota=F(1, 2), more_than=True)
     veto = Rule(quota=F(1, 2), veto=members[4:5])
     return {
@@ -236,29 +245,29 @@ def constitutions():
 @pytest.mark.parametrize("name", constitutions())
 def test_each_model_gives_the_game_its_words_say(name):
     constitution = constitutions()[name]
-    game = game_of(electorate_of(constitution, "upgrade"))
-    power = power_of(game)
+    game = build_voting_game(build_electorate(constitution, "upgrade"))
+    power = compute_power(game)
 
     assert [member.swings for member in power.members] == swings(game)
     assert shapley(power) == shapley_shubik(game)
 
 
 def test_a_lead_that_decides_alone_has_all_the_power():
-    power = power_of(game_of(electorate_of(constitutions()["lead alone"], "upgrade")))
+    power = compute_power(build_voting_game(build_electorate(constitutions()["lead alone"], "upgrade")))
 
     assert power.dictator == offices(6)[2]
     assert len(power.dummies) == 5
 
 
 def test_a_veto_against_a_lead_leaves_no_dictator():
-    power = power_of(game_of(electorate_of(constitutions()["lead alone, and a veto"], "upgrade")))
+    power = compute_power(build_voting_game(build_electorate(constitutions()["lead alone, and a veto"], "upgrade")))
 
     assert power.dictator is None
     assert power.veto_players == (offices(6)[2], offices(6)[4])
 
 
 def test_a_chair_has_all_the_power_at_its_turn_and_everybody_the_same_over_all_turns():
-    powers = power_over_turns(constitutions()["chair"], "upgrade")
+    powers = compute_power_over_turns(constitutions()["chair"], "upgrade")
 
     assert [power.dictator for power in powers] == list(offices(6))
     assert mean_shapley_shubik(powers) == tuple((office, F(1, 6)) for office in offices(6))
@@ -267,9 +276,14 @@ def test_a_chair_has_all_the_power_at_its_turn_and_everybody_the_same_over_all_t
 def test_two_chambers_of_a_hundred_members_each_are_two_games_multiplied():
     """By hand: to swing in one's own chamber while the other wins; 51 of 100 are needed in each."""
     members = offices(200)
-    north, south = Chamber("north", one_each(members[:100])), Chamber("south", one_each(members[100:]))
+    north, south = (
+        Chamber("north", assign_one_vote_each(members[:100])),
+        Chamber("south", assign_one_vote_each(members[100:])),
+    )
     rule = Rule(quota=F(1, 2), more_than=True)
-    power = power_of(game_of(electorate_of(Constitution(members, TwoChamber(north, south), rule), "upgrade")))
+    power = compute_power(
+        build_voting_game(build_electorate(Constitution(members, TwoChamber(north, south), rule), "upgrade"))
+    )
     wins = sum(comb(100, size) for size in range(51, 101))
 
     assert power.winning == wins**2
@@ -291,7 +305,7 @@ def processor_time_of(work):
 def test_two_hundred_members_with_weights_to_one_hundred_take_no_more_than_a_second_or_two():
     """Held against a bare loop in the same run, which a slow or busy processor slows down alike: it takes thirty."""
     game = weighted(*(1 + 37 * place % 100 for place in range(200)), needed=6700)
-    power, took = processor_time_of(lambda: power_of(game))
+    power, took = processor_time_of(lambda: compute_power(game))
     _, bare = processor_time_of(lambda: [None for _ in range(1_000_000)])
 
     assert sum(shapley(power)) == sum(banzhaf(power)) == 1
@@ -303,8 +317,8 @@ def test_two_hundred_offices_under_a_double_majority_are_counted_exactly():
     """The chamber of offices needs no sums of its own: the size of a coalition tells its votes there."""
     members = offices(200)
     people = Chamber("people", votes({office: 1 + 7 * place % 30 for place, office in enumerate(members)}), F(13, 20))
-    model = TwoChamber(Chamber("offices", one_each(members), F(11, 20)), people)
-    power = power_of(game_of(electorate_of(Constitution(members, model), "upgrade")))
+    model = TwoChamber(Chamber("offices", assign_one_vote_each(members), F(11, 20)), people)
+    power = compute_power(build_voting_game(build_electorate(Constitution(members, model), "upgrade")))
 
     assert sum(shapley(power)) == 1
     assert power.fewest_to_decide == 110
@@ -314,15 +328,15 @@ def test_weights_too_fine_for_sums_are_enumerated_up_to_twenty_members():
     fine = [10**9 + 7**place for place in range(12)]
     game = weighted(*fine, needed=sum(fine) // 2)
 
-    assert [member.swings for member in power_of(game).members] == swings(game)
+    assert [member.swings for member in compute_power(game).members] == swings(game)
 
 
 def test_beyond_twenty_members_such_weights_are_refused_with_both_limits():
     fine = [10**9 + 7 * place**5 for place in range(21)]
     with pytest.raises(GameTooLarge, match=r"21 members .* ends at 238095 cells, .* at 20 members") as told:
-        power_of(weighted(*fine, needed=sum(fine) // 2 + 1))
+        compute_power(weighted(*fine, needed=sum(fine) // 2 + 1))
 
-    assert (told.value.members, told.value.most_members) == (21, enumeration.MOST_MEMBERS)
+    assert (told.value.members, told.value.most_members) == (21, enumeration.MAX_ENUMERATED_PLAYERS)
     assert told.value.cells > told.value.most_cells
 
 
@@ -330,7 +344,7 @@ def test_members_everybody_needs_do_not_count_towards_that_limit():
     fine = [10**9 + 7**place for place in range(12)]
     members = offices(30)
     chamber = Threshold(tuple(zip(members[:12], fine, strict=True)), sum(fine) // 2)
-    power = power_of(Game(members, (chamber, Threshold(one_each(members[12:24]), 12))))
+    power = compute_power(Game(members, (chamber, Threshold(assign_one_vote_each(members[12:24]), 12))))
 
     assert power.veto_players == members[12:24]
     assert power.dummies == members[24:]
@@ -340,30 +354,30 @@ def test_members_everybody_needs_do_not_count_towards_that_limit():
 def test_minimal_coalitions_of_two_hundred_equal_members_are_those_of_the_quota():
     game = weighted(*[1] * 200, needed=134)
 
-    assert minimal_winning(game)[134] == sum(minimal_winning(game)) == comb(200, 134)
-    assert minimal_blocking(game)[67] == sum(minimal_blocking(game)) == comb(200, 67)
+    assert count_minimal_winning(game)[134] == sum(count_minimal_winning(game)) == comb(200, 134)
+    assert count_minimal_blocking(game)[67] == sum(count_minimal_blocking(game)) == comb(200, 67)
 
 
 def test_minimal_coalitions_over_two_chambers_of_many_members_are_refused():
     members = offices(21)
     people = Threshold(tuple((office, 1 + place) for place, office in enumerate(members)), 150)
-    game = Game(members, (Threshold(one_each(members), 11), people))
+    game = Game(members, (Threshold(assign_one_vote_each(members), 11), people))
 
-    assert power_of(game).winning > 0
+    assert compute_power(game).winning > 0
     with pytest.raises(GameTooLarge):
-        minimal_winning(game)
+        count_minimal_winning(game)
 
 
 @pytest.mark.slow
 def test_many_members_with_light_votes_are_within_reach_and_heavy_ones_refused_at_once():
     """A table's numbers grow with the members: the limit is on bytes as well as on steps."""
-    assert sum(shapley(power_of(weighted(*[1, 2] * 200, needed=301)))) == 1
+    assert sum(shapley(compute_power(weighted(*[1, 2] * 200, needed=301)))) == 1
     with pytest.raises(GameTooLarge):
-        power_of(weighted(*range(1, 1001), needed=250_000))
+        compute_power(weighted(*range(1, 1001), needed=250_000))
 
 
 def test_a_common_divisor_of_the_weights_changes_nothing():
-    assert power_of(weighted(3, 2, 1, 1, needed=4)) == power_of(weighted(3000, 2000, 1000, 1000, needed=3001))
+    assert compute_power(weighted(3, 2, 1, 1, needed=4)) == compute_power(weighted(3000, 2000, 1000, 1000, needed=3001))
 
 
 # ---- games that cannot be -----------------------------------------------------------------------
@@ -393,13 +407,13 @@ def test_a_game_that_cannot_be_is_refused(players, thresholds):
 
 
 def told_by_vectors():
-    found = [power_of(weighted(*weights, needed=needed)) for weights, needed, *_ in VECTORS]
+    found = [compute_power(weighted(*weights, needed=needed)) for weights, needed, *_ in VECTORS]
     return [([member.swings for member in power.members], power.winning) for power in found]
 
 
 def test_a_quota_one_vote_too_low_is_seen_by_every_vector():
     right = told_by_vectors()
-    lower = [power_of(weighted(*weights, needed=needed - 1)) for weights, needed, *_ in VECTORS]
+    lower = [compute_power(weighted(*weights, needed=needed - 1)) for weights, needed, *_ in VECTORS]
 
     for (swing, winning), power in zip(right, lower, strict=True):
         assert (swing, winning) != ([member.swings for member in power.members], power.winning)
@@ -421,7 +435,7 @@ def test_a_planted_fault_in_counting_is_seen(monkeypatch, right, wrong):
 
     def differs(game):
         try:
-            counts = wrong_swings.counts_of(game)
+            counts = wrong_swings.count_coalitions(game)
         except OverflowError:  # more coalitions than there are
             return True
         n = len(game.players)
@@ -429,10 +443,11 @@ def test_a_planted_fault_in_counting_is_seen(monkeypatch, right, wrong):
 
     members = offices(6)
     both = TwoChamber(
-        Chamber("offices", one_each(members)), Chamber("people", votes(dict(zip(members, range(6), strict=True))))
+        Chamber("offices", assign_one_vote_each(members)),
+        Chamber("people", votes(dict(zip(members, range(6), strict=True)))),
     )
     constitution = Constitution(members, both, Rule(quota=F(1, 2), more_than=True))
-    double = game_of(electorate_of(constitution, "upgrade"))
+    double = build_voting_game(build_electorate(constitution, "upgrade"))
     vectors = [weighted(*weights, needed=needed) for weights, needed, *_ in VECTORS]
     assert any(map(differs, [*vectors, weighted(4, 4, 4, 2, 2, 1, needed=12), double]))
 

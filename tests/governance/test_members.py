@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 from test_council import EQUAL, A, B, C, D, Ledger
 
-from ipchain.governance.amendment import amended
+from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import (
     Constitution,
     LeadOffice,
@@ -15,7 +15,7 @@ from ipchain.governance.constitution import (
     TwoChamber,
     Weighted,
 )
-from ipchain.governance.electorate import Chamber, Rule, one_each, votes
+from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import GovernanceError, NamedTwice
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion, ReadmitOffice, SuspendOffice
 from ipchain.names import SECOND, OfficeId
@@ -41,13 +41,15 @@ def under(model, rule=None):
         (RotatingChair(THREE, SECOND), RotatingChair((*THREE, D), SECOND)),
         (RotatingChair((A, B), SECOND), RotatingChair((A, B), SECOND)),
         (
-            TwoChamber(Chamber("offices", one_each(THREE)), Chamber("people", votes({A: 5, B: 1, C: 1}))),
-            TwoChamber(Chamber("offices", one_each((*THREE, D))), Chamber("people", votes({A: 5, B: 1, C: 1}))),
+            TwoChamber(Chamber("offices", assign_one_vote_each(THREE)), Chamber("people", votes({A: 5, B: 1, C: 1}))),
+            TwoChamber(
+                Chamber("offices", assign_one_vote_each((*THREE, D))), Chamber("people", votes({A: 5, B: 1, C: 1}))
+            ),
         ),
     ],
 )
 def test_a_new_member_has_what_all_members_have_alike(before, after):
-    changed = amended(under(before), AdmitOffice(D))
+    changed = amend_constitution(under(before), AdmitOffice(D))
 
     assert (changed.members, changed.observers, changed.model) == ((*THREE, D), (), after)
 
@@ -60,15 +62,15 @@ def test_a_new_member_has_what_all_members_have_alike(before, after):
         (LeadOffice(A, alone=False), LeadOffice(A, alone=False)),
         (RotatingChair((C, A), SECOND), RotatingChair((A,), SECOND)),
         (
-            TwoChamber(Chamber("offices", one_each(THREE)), Chamber("people", votes({A: 5, C: 1}))),
-            TwoChamber(Chamber("offices", one_each((A, B))), Chamber("people", votes({A: 5}))),
+            TwoChamber(Chamber("offices", assign_one_vote_each(THREE)), Chamber("people", votes({A: 5, C: 1}))),
+            TwoChamber(Chamber("offices", assign_one_vote_each((A, B))), Chamber("people", votes({A: 5}))),
         ),
     ],
 )
 def test_who_is_expelled_loses_votes_turn_and_veto_and_reads_on(before, after):
     rule = Rule(veto=(B, C))
     constitution = replace(under(before, rule), rules=(("upgrade", rule),))
-    changed = amended(constitution, ExpelOffice(C))
+    changed = amend_constitution(constitution, ExpelOffice(C))
 
     assert (changed.members, changed.observers, changed.model) == ((A, B), (D, C), after)
     assert changed.default.veto == changed.rule_for("upgrade").veto == (B,)
@@ -85,14 +87,14 @@ def test_who_is_expelled_loses_votes_turn_and_veto_and_reads_on(before, after):
 )
 def test_nobody_is_expelled_without_whom_nothing_could_be_decided(constitution, office):
     with pytest.raises(GovernanceError):
-        amended(constitution, ExpelOffice(office))
+        amend_constitution(constitution, ExpelOffice(office))
 
 
 def test_who_takes_no_part_is_admitted_and_expelled_on_record_only():
     stranger = OfficeId("QY")
 
-    assert amended(EQUAL, AdmitOffice(stranger)) is EQUAL
-    assert amended(EQUAL, ExpelOffice(stranger)) is EQUAL
+    assert amend_constitution(EQUAL, AdmitOffice(stranger)) is EQUAL
+    assert amend_constitution(EQUAL, ExpelOffice(stranger)) is EQUAL
 
 
 @pytest.mark.parametrize("observers", [(A,), (D, D)])

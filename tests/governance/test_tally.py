@@ -9,11 +9,18 @@ from small_games import offices
 
 from ipchain.governance import electorate as electorate_module
 from ipchain.governance import tally as tally_module
-from ipchain.governance.constitution import Constitution, LeadOffice, RotatingChair, TwoChamber, Weighted, electorate_of
-from ipchain.governance.electorate import Chamber, Electorate, Rule, one_each, votes
+from ipchain.governance.constitution import (
+    Constitution,
+    LeadOffice,
+    RotatingChair,
+    TwoChamber,
+    Weighted,
+    build_electorate,
+)
+from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import BallotsOfOthers, NoSuchKind
-from ipchain.governance.game import game_of
-from ipchain.governance.tally import CHOICES, OtherBallot, certain_outcome, outcome_of, tally, tally_of
+from ipchain.governance.game import build_voting_game
+from ipchain.governance.tally import CHOICES, OtherBallot, decide_outcome, find_certain_outcome, tally, tally_ballots
 from ipchain.names import OfficeId
 
 F = Fraction
@@ -116,7 +123,7 @@ def test_a_veto_is_a_no_and_nothing_less():
 
 def test_both_chambers_must_agree():
     people = Chamber("people", votes(dict(zip(SEVEN, (94, 1, 1, 1, 1, 1, 1), strict=True))))
-    model = TwoChamber(Chamber("offices", one_each(SEVEN)), people)
+    model = TwoChamber(Chamber("offices", assign_one_vote_each(SEVEN)), people)
     both = Constitution(SEVEN, model, Rule(quota=F(1, 2)))
     small = dict.fromkeys(SEVEN[1:], "yes")
 
@@ -193,9 +200,9 @@ def ways_on(electorate, ballots):
 def test_an_outcome_is_certain_exactly_when_no_way_on_changes_it(data):
     electorate = data.draw(electorates())
     ballots = data.draw(st.dictionaries(st.sampled_from(electorate.entitled), st.sampled_from(CHOICES)))
-    ends = {outcome_of(electorate, way) for way in ways_on(electorate, ballots)}
+    ends = {decide_outcome(electorate, way) for way in ways_on(electorate, ballots)}
 
-    assert certain_outcome(electorate, ballots) == (ends.pop() if len(ends) == 1 else None)
+    assert find_certain_outcome(electorate, ballots) == (ends.pop() if len(ends) == 1 else None)
 
 
 @pytest.mark.slow
@@ -206,7 +213,7 @@ def test_yes_and_no_alone_decide_as_the_game_says(data):
     yes = data.draw(st.sets(st.sampled_from(electorate.entitled)))
     ballots = {office: "yes" if office in yes else "no" for office in electorate.entitled}
 
-    assert outcome_of(electorate, ballots) == ("adopted" if game_of(electorate).wins(yes) else "rejected")
+    assert decide_outcome(electorate, ballots) == ("adopted" if build_voting_game(electorate).wins(yes) else "rejected")
 
 
 @pytest.mark.slow
@@ -217,10 +224,10 @@ def test_a_yes_instead_of_anything_else_never_hurts(data):
     ballots = data.draw(st.dictionaries(st.sampled_from(electorate.entitled), st.sampled_from(CHOICES)))
     better = ["rejected", "lapsed", "adopted"]
 
-    for change in tally_of(electorate, ballots).decisive:
-        assert outcome_of(electorate, {**ballots, change.office: change.instead}) == change.outcome
+    for change in tally_ballots(electorate, ballots).decisive:
+        assert decide_outcome(electorate, {**ballots, change.office: change.instead}) == change.outcome
         if change.instead == "yes":
-            assert better.index(change.outcome) > better.index(outcome_of(electorate, ballots))
+            assert better.index(change.outcome) > better.index(decide_outcome(electorate, ballots))
 
 
 @pytest.mark.slow
@@ -229,7 +236,7 @@ def test_a_yes_instead_of_anything_else_never_hurts(data):
 def test_all_votes_are_accounted_for(data):
     electorate = data.draw(electorates())
     ballots = data.draw(st.dictionaries(st.sampled_from(electorate.entitled), st.sampled_from(CHOICES)))
-    for count, chamber in zip(tally_of(electorate, ballots).counts, electorate.chambers, strict=True):
+    for count, chamber in zip(tally_ballots(electorate, ballots).counts, electorate.chambers, strict=True):
         assert count.yes + count.no + count.abstain + count.absent == chamber.total
         assert count.result != "met" or count.yes >= count.needed
 
@@ -260,7 +267,7 @@ def test_a_planted_fault_in_the_count_is_seen_by_the_sample_ballots(right, wrong
 
 def test_a_quota_rounded_down_is_seen():
     wrong = planted(electorate_module, "else ceil(quota * base)", "else floor(quota * base)")
-    chamber = wrong.Chamber("offices", one_each(SEVEN))
+    chamber = wrong.Chamber("offices", assign_one_vote_each(SEVEN))
 
     assert wrong.Electorate(SEVEN, (chamber,), wrong.Rule()).needed(chamber, 7) == 4
-    assert electorate_of(EQUAL, "upgrade").needed(Chamber("offices", one_each(SEVEN)), 7) == 5
+    assert build_electorate(EQUAL, "upgrade").needed(Chamber("offices", assign_one_vote_each(SEVEN)), 7) == 5

@@ -10,9 +10,9 @@ from planting import planted
 from ipchain.encoding import decode, encode
 from ipchain.errors import InvariantViolation
 from ipchain.governance import voting_record as record_module
-from ipchain.governance.amendment import amended
+from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import KINDS, Constitution, LeadOffice, RotatingChair, TwoChamber, Weighted
-from ipchain.governance.electorate import Chamber, Rule, one_each, votes
+from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import (
     NegativeWeight,
     NoPositiveWeight,
@@ -38,8 +38,8 @@ from ipchain.governance.motions import (
 )
 from ipchain.governance.reasons import REASONS
 from ipchain.governance.voting_record import (
-    LONGEST_US,
-    MOST_VOTES,
+    MAX_VOTING_PERIOD_US,
+    MAX_VOTING_WEIGHT,
     Ruling,
     VotingRecord,
     cast,
@@ -48,7 +48,7 @@ from ipchain.governance.voting_record import (
     propose,
 )
 from ipchain.names import MINUTE, SECOND, OfficeId
-from ipchain.sentences.reasons import OF_VOTES
+from ipchain.sentences.reasons import VOTE_REASONS
 
 F = Fraction
 SEVEN = tuple(map(OfficeId, ("QM", "QN", "QP", "QR", "QS", "QT", "QX")))
@@ -195,7 +195,7 @@ RULES = ChangeRules("upgrade", 3, 4, "all", more_than=False, veto=(), period_us=
         ("", ChangeWeight(QX, 50)),
         ("amendment-impossible", ChangeWeight(STRANGER, 5)),
         ("amendment-impossible", ChangeWeight(QX, -1)),
-        ("amendment-impossible", ChangeWeight(QX, MOST_VOTES + 1)),
+        ("amendment-impossible", ChangeWeight(QX, MAX_VOTING_WEIGHT + 1)),
         ("amendment-impossible", ChangeWeight(QX, 1, "people")),
         ("", RULES),
         ("amendment-impossible", ChangeRules("upgrade", 5, 4, "all", more_than=False, veto=(), period_us=1)),
@@ -204,7 +204,10 @@ RULES = ChangeRules("upgrade", 3, 4, "all", more_than=False, veto=(), period_us=
         ("amendment-impossible", ChangeRules("a-party", 1, 2, "all", more_than=False, veto=(), period_us=1)),
         ("amendment-impossible", ChangeRules("", 1, 2, "all", more_than=False, veto=(STRANGER,), period_us=1)),
         ("amendment-impossible", ChangeRules("", 1, 2, "all", more_than=False, veto=(), period_us=0)),
-        ("amendment-impossible", ChangeRules("", 1, 2, "all", more_than=False, veto=(), period_us=LONGEST_US + 1)),
+        (
+            "amendment-impossible",
+            ChangeRules("", 1, 2, "all", more_than=False, veto=(), period_us=MAX_VOTING_PERIOD_US + 1),
+        ),
         ("", Upgrade("0.2")),
         ("version-missing", Upgrade("")),
         ("", RevokeEntry(DIGEST)),
@@ -222,7 +225,7 @@ def test_a_motion_comes_from_a_member_under_a_name_of_its_own():
     assert refused_to_propose(office=STRANGER) == "not-a-member"
     assert refused_to_propose(motion=Motion("", Upgrade("2"))) == "name-missing"
     assert refused_to_propose(motion=Motion("m", Upgrade("2"), -1)) == "period-impossible"
-    assert refused_to_propose(motion=Motion("m", Upgrade("2"), LONGEST_US + 1)) == "period-impossible"
+    assert refused_to_propose(motion=Motion("m", Upgrade("2"), MAX_VOTING_PERIOD_US + 1)) == "period-impossible"
     assert refused_to_propose(record=opened()) == "motion-exists"
 
 
@@ -276,7 +279,7 @@ def test_every_reason_is_given_by_some_test_here_and_has_a_sentence():
     told = Path(__file__).read_text(encoding="utf-8") + '"unreadable"'
 
     assert [code for code in REASONS if f'"{code}"' not in told] == []
-    assert all(OF_VOTES[code].endswith(".") for code in REASONS)
+    assert all(VOTE_REASONS[code].endswith(".") for code in REASONS)
 
 
 def test_a_reason_outside_the_table_is_our_own_bug():
@@ -316,7 +319,7 @@ def test_every_kind_of_decision_has_its_motion_and_its_canonical_bytes():
 
 
 def test_a_changed_weight_leaves_all_others():
-    changed = amended(WEIGHTED, ChangeWeight(QX, 50))
+    changed = amend_constitution(WEIGHTED, ChangeWeight(QX, 50))
 
     assert dict(changed.model.weights) == {**dict(WEIGHTS), QX: 50}
     assert changed.default == WEIGHTED.default
@@ -324,17 +327,17 @@ def test_a_changed_weight_leaves_all_others():
 
 def test_a_weight_is_changed_in_the_chamber_that_is_named():
     people = Chamber("people", WEIGHTS)
-    both = Constitution(SEVEN, TwoChamber(Chamber("offices", one_each(SEVEN)), people))
-    changed = amended(both, ChangeWeight(QX, 50, "people")).model
-    other = amended(both, ChangeWeight(QX, 0, "offices")).model
+    both = Constitution(SEVEN, TwoChamber(Chamber("offices", assign_one_vote_each(SEVEN)), people))
+    changed = amend_constitution(both, ChangeWeight(QX, 50, "people")).model
+    other = amend_constitution(both, ChangeWeight(QX, 0, "offices")).model
 
     assert (changed.first, dict(changed.second.weights)[QX]) == (both.model.first, 50)
     assert (other.second, dict(other.first.weights)[QX]) == (people, 0)
 
 
 def test_a_changed_rule_holds_for_its_kind_or_by_default():
-    special = amended(WEIGHTED, RULES)
-    general = amended(special, replace_decision(RULES, ""))
+    special = amend_constitution(WEIGHTED, RULES)
+    general = amend_constitution(special, replace_decision(RULES, ""))
 
     assert special.rule_for("upgrade") == Rule(F(3, 4), "all", period_us=MINUTE)
     assert special.rule_for("admit-office") == WEIGHTED.default
@@ -360,12 +363,12 @@ def replace_decision(rules, decision):
 )
 def test_an_amendment_that_cannot_be_is_a_typed_error(constitution, content, error):
     with pytest.raises(error):
-        amended(constitution, content)
+        amend_constitution(constitution, content)
 
 
 def test_motions_that_do_not_concern_the_constitution_leave_it():
     for content in (AdmitOffice(OfficeId("QY")), SuspendOffice(QX), ReadmitOffice(QX), Upgrade("2")):
-        assert amended(WEIGHTED, content) is WEIGHTED
+        assert amend_constitution(WEIGHTED, content) is WEIGHTED
 
 
 # ---- whatever is handed in ----------------------------------------------------------------------

@@ -16,7 +16,7 @@ from picture import PICTURE, excerpt, in_document, run_demo, words_of
 
 from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
-from ipchain.scenario.sections.steps import OUTCOMES
+from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
 
 DOCUMENTS = [path for path in repository_files() if path.suffix == ".md" and "tests" not in path.parts]
 
@@ -164,16 +164,18 @@ def fault_of(command):
 
 
 def _fault_of_argument(words):
-    from ipchain.scenario.files import shipped_cases, shipped_scenarios
+    from ipchain.scenario.files import list_shipped_cases, list_shipped_scenarios
 
     if words[1] == "list" and not re.search(rf"\b{words[2]}\b", help_of("list")):
         return f"nothing to list: {words[2]}"
     name = words[2] if words[1] in {"run", "check", "explain"} and len(words) > 2 else ""
     if not re.fullmatch(r"[a-z0-9-]+", name):
         return f"no file {name}" if "/" in name and not (ROOT / name).is_file() else ""
-    if words[1] == "explain" and name in OUTCOMES:
+    if words[1] == "explain" and name in OUTCOMES_BY_VERB:
         return ""
-    examples = {name.rpartition("/")[2] for name, _ in (*shipped_scenarios(with_large=True), *shipped_cases())}
+    examples = {
+        name.rpartition("/")[2] for name, _ in (*list_shipped_scenarios(with_large=True), *list_shipped_cases())
+    }
     return "" if name in examples else f"no scenario {name}"
 
 

@@ -14,7 +14,7 @@ from zoneinfo import available_timezones
 
 import pytest
 
-from ipchain.node.broker.program import PREFERENCE
+from ipchain.node.broker.program import PREFERENCE_VARIABLE
 
 STRICT = "IPCHAIN_REQUIRE_TOOLS"
 
@@ -65,7 +65,7 @@ def default_environment():
     return {
         name: value
         for name, value in os.environ.items()
-        if name == PREFERENCE or not name.startswith(("IPCHAIN_", "GITHUB_"))
+        if name == PREFERENCE_VARIABLE or not name.startswith(("IPCHAIN_", "GITHUB_"))
     }
 
 

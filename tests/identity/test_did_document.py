@@ -5,8 +5,8 @@ from nacl.signing import VerifyKey
 from test_key_history import CONSENSUS, EVENT, FIRST, READING, RECOVERY, after, public, revocation, rotation
 
 from ipchain.errors import InvariantViolation
-from ipchain.identity.did import did_of, parts_of, resolve
-from ipchain.identity.key_history import changed
+from ipchain.identity.did import format_did, parse_did, resolve
+from ipchain.identity.key_history import apply_key_change
 
 
 def keys_in(resolution):
@@ -50,7 +50,7 @@ def test_an_office_without_any_key_is_deactivated():
     history = FIRST
     # The recovery key goes last: it signs its own end too.
     for height, role in enumerate((EVENT, READING, CONSENSUS, RECOVERY), 10):
-        history, reason = changed(history, revocation(role=role), height, 20)
+        history, reason = apply_key_change(history, revocation(role=role), height, 20)
         assert reason == ""
 
     assert resolve(history, "EM", 19)["didDocumentMetadata"]["deactivated"] is False
@@ -69,10 +69,10 @@ def test_a_stranger_has_no_document():
     ],
 )  # fmt: skip
 def test_names_of_other_kinds_are_left_alone(other):
-    assert parts_of(other) is None
+    assert parse_did(other) is None
 
 
 def test_a_name_says_network_and_office():
-    assert parts_of(did_of("pacific-2", "EM")) == ("pacific-2", "EM")
+    assert parse_did(format_did("pacific-2", "EM")) == ("pacific-2", "EM")
     with pytest.raises(InvariantViolation, match="well-formed"):
-        did_of("simulated/cable-cut", "EM")
+        format_did("simulated/cable-cut", "EM")

@@ -3,8 +3,8 @@
 import pytest
 
 from ipchain.identity import holders
-from ipchain.identity.holder_names import Spelling, in_latin
-from ipchain.identity.holders import MOST_COMPARED, Enrol, Holders, Merge, Split
+from ipchain.identity.holder_names import Spelling, transliterate
+from ipchain.identity.holders import MAX_CANDIDATES_PER_KEY, Enrol, Holders, Merge, Split
 
 HOME, AWAY = "Hafenweg 12, 20457 Hamburg", "Markt 3, 28195 Bremen"
 
@@ -14,7 +14,9 @@ def enrolled(*spellings):
     registry = Holders()
     for number, one in enumerate(spellings):
         name, address, country, *_ = (one, HOME, "DE") if isinstance(one, str) else (*one, "DE")
-        registry.enter("QM", Enrol(str(number), "party", Spelling(in_latin(name), country, in_latin(address))))
+        registry.enter(
+            "QM", Enrol(str(number), "party", Spelling(transliterate(name), country, transliterate(address)))
+        )
     return registry
 
 
@@ -76,8 +78,8 @@ def test_a_request_lapses_when_its_records_change_and_a_new_split_gets_a_new_ide
 
 @pytest.mark.slow
 def test_the_work_of_an_enrolment_does_not_grow_with_the_holders_at_one_address(monkeypatch):
-    registry, compared = enrolled(*(f"Company {number} AG" for number in range(3 * MOST_COMPARED))), []
-    likeness = holders.likeness
-    monkeypatch.setattr(holders, "likeness", lambda *pair: compared.append(pair) or likeness(*pair))
+    registry, compared = enrolled(*(f"Company {number} AG" for number in range(3 * MAX_CANDIDATES_PER_KEY))), []
+    likeness = holders.compare_spellings
+    monkeypatch.setattr(holders, "compare_spellings", lambda *pair: compared.append(pair) or likeness(*pair))
     (record,) = registry.enter("QN", Enrol("again", "party", Spelling("COMPANY 0 AG", "DE", HOME)))
-    assert (record.holder, len(compared)) == (1, MOST_COMPARED + 1)
+    assert (record.holder, len(compared)) == (1, MAX_CANDIDATES_PER_KEY + 1)

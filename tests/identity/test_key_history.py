@@ -7,8 +7,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.errors import InvariantViolation
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, signature_of
-from ipchain.identity.key_history import changed, first_keys
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_history import apply_key_change, build_initial_key_history
 from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
@@ -27,11 +27,13 @@ def public(office, role, number=0):
     return Ed25519Signer(office, NETWORK, secret(office, role, number).expose()).public_key
 
 
-FIRST = first_keys(NETWORK, {office: PublicKeys(*(public(office, role) for role in KeyRole)) for office in OFFICES})
+FIRST = build_initial_key_history(
+    NETWORK, {office: PublicKeys(*(public(office, role) for role in KeyRole)) for office in OFFICES}
+)
 
 
 def said(change, office="EM", role=EVENT, number=0, network=NETWORK):
-    return signature_of(change, network, office, secret(office, role, number))
+    return sign_key_change(change, network, office, secret(office, role, number))
 
 
 def rotation(old=0, new=1, role=EVENT, by=("old", "new")):
@@ -54,13 +56,13 @@ def revocation(old=0, role=EVENT, contested_after=None, others=()):
 def after(*changes, history=FIRST, next_epoch=20):
     """The history after changes in the blocks 10, 11, ...; every one must be taken."""
     for height, change in enumerate(changes, 10):
-        history, reason = changed(history, change, height, next_epoch)
+        history, reason = apply_key_change(history, change, height, next_epoch)
         assert reason == ""
     return history
 
 
 def reason(change, history=FIRST, height=10):
-    same, why = changed(history, change, height, 20)
+    same, why = apply_key_change(history, change, height, 20)
     assert same is history or not why
     return why
 
@@ -209,16 +211,16 @@ def test_entries_of_the_contested_window_are_known_and_keep_their_signatures():
     """A thief's entries are listed and can be contested; none is erased."""
     history = after(revocation(contested_after=5))
 
-    assert [history.contested_at("EM", height) for height in (5, 6, 10, 11)] == [False, True, True, False]
+    assert [history.is_contestable_at("EM", height) for height in (5, 6, 10, 11)] == [False, True, True, False]
     assert signs(history, 0, 6)
-    assert not history.contested_at("AU", 6)
+    assert not history.is_contestable_at("AU", 6)
     assert reason(revocation(contested_after=11)) == "contested-in-future"
 
 
 def test_a_key_that_was_replaced_can_still_be_revoked_for_what_it_signed():
     history = after(rotation(), revocation(0, contested_after=3))
 
-    assert history.contested_at("EM", 7)
+    assert history.is_contestable_at("EM", 7)
     assert signs(history, 1, 12)
 
 
@@ -231,7 +233,7 @@ def test_a_change_of_a_stranger_or_an_unknown_key_is_refused():
 
 def test_an_epoch_that_has_begun_is_our_own_bug():
     with pytest.raises(InvariantViolation, match="epochs-begin-later"):
-        changed(FIRST, rotation(), 10, 10)
+        apply_key_change(FIRST, rotation(), 10, 10)
 
 
 @pytest.mark.slow
@@ -244,7 +246,7 @@ def test_at_every_height_an_office_has_at_most_one_key_of_each_role(drawn):
         height += gap
         change = rotation(old, new, by=("new", "recovery")) if rotates else revocation(old)
         before = [history.key_at("EM", EVENT, one) for one in range(height + 1)]
-        history, _ = changed(history, change, height, height + 5)
+        history, _ = apply_key_change(history, change, height, height + 5)
         assert [history.key_at("EM", EVENT, one) for one in range(height + 1)] == before
         for one in range(height + 3):
             assert sum(tenure.holds_at(one) for tenure in history.tenures["EM", EVENT]) <= 1

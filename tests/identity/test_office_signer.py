@@ -12,7 +12,7 @@ from signed_purposes import purposes_in_the_tree
 from ipchain.errors import InvariantViolation
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.office_signer import MembersVerifier, OfficeSigner, PublicKeys
-from ipchain.identity.purposes import OF_NAMED_KEYS, ROLE_OF_PURPOSE, KeyRole, role_of
+from ipchain.identity.purposes import KEY_MANAGEMENT_PURPOSES, ROLE_OF_PURPOSE, KeyRole, get_key_role
 from ipchain.identity.secret import Secret
 
 NETWORK = "pacific"
@@ -37,7 +37,7 @@ def test_what_a_signer_signs_the_verifier_accepts(purpose):
 def test_the_other_key_of_the_same_office_does_not_sign_for_a_purpose(purpose):
     """A thief of the event key cannot vote, and a thief of the consensus key cannot sell a mark."""
     consensus, event = SEEDS["EM"]
-    other = event if role_of(purpose) is KeyRole.CONSENSUS else consensus
+    other = event if get_key_role(purpose) is KeyRole.CONSENSUS else consensus
     signature = Ed25519Signer("EM", NETWORK, other).sign(purpose, b"said")
 
     assert not VERIFIER.verify("EM", purpose, b"said", signature)
@@ -55,7 +55,7 @@ def test_every_purpose_that_is_signed_anywhere_has_its_key():
     found = purposes_in_the_tree()
 
     assert len(found) >= 4
-    assert found == {*ROLE_OF_PURPOSE, *OF_NAMED_KEYS}
+    assert found == {*ROLE_OF_PURPOSE, *KEY_MANAGEMENT_PURPOSES}
 
 
 def test_a_planted_purpose_is_found():

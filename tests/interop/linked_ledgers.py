@@ -10,7 +10,7 @@ from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Observe, Persist
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.encoding import encode
-from ipchain.experiment.generated_scenarios import generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, Motion
@@ -18,7 +18,7 @@ from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignature
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.interop.link import Link
 from ipchain.interop.packets import Send
-from ipchain.interop.proofs import PURPOSE, Collector, Proof, request_for
+from ipchain.interop.proofs import PURPOSE, Proof, SignatureCollector, build_submission
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import Transaction, sign
 from ipchain.names import SECOND
@@ -30,7 +30,7 @@ from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import Assign, License, Register
 from ipchain.trace import EntryExecuted
 
-CODES = office_codes(10)
+CODES = generate_office_codes(10)
 WEST, EAST = CODES[:4], CODES[4:8]
 W1, W2, W3, W4 = WEST
 E1, E2, E3, E4 = EAST
@@ -38,7 +38,7 @@ DAY = date(2026, 1, 5)
 EXPIRES_US = 60 * SECOND
 PROFILES = {
     office.code: office.legal
-    for office in generated_scenario(RaftSettings(), CODES, uniform_network(0), seed=1, duration_us=1).offices
+    for office in generate_scenario(RaftSettings(), CODES, build_uniform_network(0), seed=1, duration_us=1).offices
 }
 
 
@@ -187,7 +187,7 @@ def proof_of(sender, receiver, number=None, link="bridge", epoch=None):
     number = sender.view(link).size - 1 if number is None else number
     if epoch is not None:
         believed = sender.first.state.border.end(link).outbox._epochs[epoch][1]
-    collector = Collector(receiver.links[link], believed)
+    collector = SignatureCollector(receiver.links[link], believed)
     for office in believed.offices:
         signed = sender.ask(office, ProofQuery(link, number, believed.epoch)).proof
         if signed is not None and (whole := collector.add(signed)):
@@ -197,7 +197,7 @@ def proof_of(sender, receiver, number=None, link="bridge", epoch=None):
 
 def carry(sender, receiver, number=None, link="bridge"):
     """Hand an item in at the other ledger. Returns the reason of a refusal, or the outcome."""
-    return receiver.do(receiver.codes[1], request_for(proof_of(sender, receiver, number, link)))
+    return receiver.do(receiver.codes[1], build_submission(proof_of(sender, receiver, number, link)))
 
 
 def cross(sender, receiver, office, send):

@@ -27,16 +27,16 @@ from msgspec.structs import replace
 
 from ipchain.encoding import encode
 from ipchain.governance.motions import AdmitOffice, ExpelOffice, SuspendOffice, Upgrade
-from ipchain.identity.key_changes import RotateKey, SignedChange, act_of_change, signature_of
-from ipchain.identity.key_history import first_keys
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change, to_key_act
+from ipchain.identity.key_history import build_initial_key_history
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer, simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.interop.link import named_in, naming
+from ipchain.interop.link import format_signers_version, parse_signers_version
 from ipchain.interop.packets import Reply, Send, Settle, Signers, Take
-from ipchain.interop.proofs import Collector, request_for
+from ipchain.interop.proofs import SignatureCollector, build_submission
 from ipchain.ledger import merkle
 from ipchain.names import SECOND
 from ipchain.office.queries import LinkQuery, ProofQuery
@@ -55,7 +55,7 @@ def sent(**link):
 
 def another_story(ledger, proof, item, offices):
     """A list that has only this item, signed by dishonest members."""
-    head = replace(proof.head, size=1, root=merkle.root([encode(item)]))
+    head = replace(proof.head, size=1, root=merkle.compute_merkle_root([encode(item)]))
     return ledger.vouch(replace(proof, head=head, item=item, path=()), offices)
 
 
@@ -110,10 +110,10 @@ FORGERIES = {
     "proof-unreadable": lambda _, proof: Take("bridge", encode(proof)[:-1]),
     "unknown-link": lambda _, proof: Take("ferry", encode(proof)),
     "other-link": lambda west, proof: Take("bridge", encode(west.vouch(with_head(proof, link="ferry"), WEST))),
-    "members-unknown": lambda west, proof: request_for(west.vouch(with_head(proof, epoch=1), WEST)),
-    "too-few-signatures": lambda _, proof: request_for(replace(proof, signatures=proof.signatures[:1] * 3)),
-    "signature-wrong": lambda _, proof: request_for(with_head(proof, time=0)),
-    "not-on-the-list": lambda _, proof: request_for(replace(proof, item=replace(proof.item, to_office=E2))),
+    "members-unknown": lambda west, proof: build_submission(west.vouch(with_head(proof, epoch=1), WEST)),
+    "too-few-signatures": lambda _, proof: build_submission(replace(proof, signatures=proof.signatures[:1] * 3)),
+    "signature-wrong": lambda _, proof: build_submission(with_head(proof, time=0)),
+    "not-on-the-list": lambda _, proof: build_submission(replace(proof, item=replace(proof.item, to_office=E2))),
 }
 
 
@@ -128,14 +128,14 @@ def test_a_false_proof_is_refused_with_its_reason_and_spends_nothing(reason):
     assert east.do(E1, FORGERIES[reason](west, proof)) == reason
     assert east.last(ProofRefused).reason == reason
     assert (east.view().size, east.right()) == (0, None)
-    assert east.do(E1, request_for(proof)) == "final"
+    assert east.do(E1, build_submission(proof)) == "final"
 
 
 def test_one_signature_too_few_is_refused_and_so_is_an_observer_in_its_place():
     west, east, proof = sent(west=Ledger("west", WEST, observers=(NEWCOMER,)))
 
-    assert east.do(E1, request_for(west.vouch(proof, (W1, W2)))) == "too-few-signatures"
-    assert east.do(E1, request_for(west.vouch(proof, (W1, W2, NEWCOMER)))) == "members-unknown"
+    assert east.do(E1, build_submission(west.vouch(proof, (W1, W2)))) == "too-few-signatures"
+    assert east.do(E1, build_submission(west.vouch(proof, (W1, W2, NEWCOMER)))) == "members-unknown"
     assert west.ask(NEWCOMER, ProofQuery("bridge", 0, 0)).reason == "not-a-signer"
 
 
@@ -157,16 +157,16 @@ def test_offices_on_two_ledgers_have_one_key_and_their_word_for_one_does_not_cou
     west, east, proof = sent(west=Ledger("west", WEST, real=True), east=Ledger("east", (*WEST[1:], E1), real=True))
     assert west.signers[W2].public_key == east.signers[W2].public_key
 
-    assert west.do(W1, request_for(proof)) == "other-link"
-    assert east.do(E1, request_for(east.vouch(proof, WEST[1:]))) == "signature-wrong"
-    assert east.do(E1, request_for(west.vouch(proof, WEST[1:]))) == "final"
+    assert west.do(W1, build_submission(proof)) == "other-link"
+    assert east.do(E1, build_submission(east.vouch(proof, WEST[1:]))) == "signature-wrong"
+    assert east.do(E1, build_submission(west.vouch(proof, WEST[1:]))) == "final"
 
 
 def test_a_packet_and_its_answer_count_once_whoever_signed_and_whoever_hands_them_in():
     west, east, proof = sent()
-    first = east.signed(E1, request_for(proof))
+    first = east.signed(E1, build_submission(proof))
 
-    assert east.block(first, east.signed(E2, request_for(west.vouch(proof, WEST[1:]))), first) == [
+    assert east.block(first, east.signed(E2, build_submission(west.vouch(proof, WEST[1:]))), first) == [
         "final",
         "taken-before",
         "repeated",
@@ -189,7 +189,7 @@ def test_expiry_counts_by_the_receivers_ledger_time_and_too_late_is_an_answer(be
     west, east, proof = sent()
     east.now = proof.item.expires_at - before_us - 1000
 
-    assert east.do(E1, request_for(proof)) == (reason or "final")
+    assert east.do(E1, build_submission(proof)) == (reason or "final")
     assert carry(east, west) == "final"
     assert west.last(PacketSettled).reason == reason
     assert west.do(W1, extension()) == ("final" if reason else "already-extended")
@@ -208,16 +208,16 @@ def test_an_answer_to_a_packet_that_never_left_settles_nothing():
     carry(west, east)
     false = another_story(east, proof_of(east, west), Reply(0, 0, bytes(32), ""), EAST)
 
-    assert west.do(W1, request_for(false)) == "unknown-packet"
+    assert west.do(W1, build_submission(false)) == "unknown-packet"
 
 
 def test_a_suspended_office_hands_nothing_in_and_its_register_takes_nothing():
     _, east, proof = sent()
     east.decide(SuspendOffice(E1))
 
-    assert east.do(E1, request_for(proof)) == "office-suspended"
+    assert east.do(E1, build_submission(proof)) == "office-suspended"
     assert east.view().size == 0
-    assert east.do(E2, request_for(proof)) == "office-suspended"
+    assert east.do(E2, build_submission(proof)) == "office-suspended"
     assert east.view().items[0].reason == "office-suspended"
 
 
@@ -246,7 +246,7 @@ def test_a_restart_at_any_moment_changes_nothing():
 
 def test_a_collector_leaves_out_what_a_dishonest_member_says():
     west, east, proof = sent()
-    collector = Collector(east.links["bridge"], east.view().believed)
+    collector = SignatureCollector(east.links["bridge"], east.view().believed)
     lies = (
         replace(proof, signatures=((W4, bytes(64)),)),
         another_story(west, proof, replace(proof.item, to_office=E2), (W4,)),
@@ -268,8 +268,8 @@ def test_a_growing_list_has_the_roots_and_paths_of_the_whole_one():
         log.append(leaf)
 
     for size in range(1, 36):
-        assert log.root(size) == merkle.root(leaves[:size])
-        assert all(log.path(index, size) == merkle.membership_path(leaves[:size], index) for index in range(size))
+        assert log.root(size) == merkle.compute_merkle_root(leaves[:size])
+        assert all(log.path(index, size) == merkle.compute_audit_path(leaves[:size], index) for index in range(size))
 
 
 class TestMembersChange:
@@ -280,13 +280,13 @@ class TestMembersChange:
         assert west.last(MembersListed).epoch == 5
 
         assert proof_of(west, east, 2) is None, "outgoing members sign nothing after their handover"
-        assert east.do(E1, request_for(proof_of(west, east, 2, epoch=1))) == "members-unknown"
+        assert east.do(E1, build_submission(proof_of(west, east, 2, epoch=1))) == "members-unknown"
         assert [carry(west, east, number) for number in range(1, 6)] == ["final"] * 5
         assert east.last(MembersBelieved).members == (W1, W2, W4, *CODES[8:])
-        assert east.do(E1, request_for(old)) == "old-members"
+        assert east.do(E1, build_submission(old)) == "old-members"
         new = proof_of(west, east, 0)
-        assert east.do(E1, request_for(west.vouch(new, (W1, W2, W3, W4)))) == "members-unknown"
-        assert east.do(E1, request_for(new)) == "final"
+        assert east.do(E1, build_submission(west.vouch(new, (W1, W2, W3, W4)))) == "members-unknown"
+        assert east.do(E1, build_submission(new)) == "final"
 
     def test_a_replaced_event_key_is_believed_no_longer(self):
         def secret(office, role):
@@ -296,20 +296,20 @@ class TestMembersChange:
             return Ed25519Signer(W2, "simulated/west", seed.expose())
 
         keys = {code: PublicKeys(*(signer(secret(code, role)).public_key for role in KeyRole)) for code in WEST}
-        west = Ledger("west", WEST, real=True, keys=first_keys("simulated/west", keys))
+        west = Ledger("west", WEST, real=True, keys=build_initial_key_history("simulated/west", keys))
         new = Secret(simulated_seed(2, W2))
         west.rings[W2] = KeyRing(west.signers[W2])
         west.rings[W2].put(signer(new).public_key, signer(new))
         _, east, _ = sent(west=west)
         change = RotateKey(W2, KeyRole.EVENT, keys[W2].event, signer(new).public_key)
-        signatures = (signature_of(change, west.network, W2, one) for one in (secret(W2, KeyRole.EVENT), new))
+        signatures = (sign_key_change(change, west.network, W2, one) for one in (secret(W2, KeyRole.EVENT), new))
 
-        assert west.do(W2, act_of_change(SignedChange(change, *signatures))) == "final"
+        assert west.do(W2, to_key_act(SignedChange(change, *signatures))) == "final"
         assert carry(west, east) == "final"
         proof = proof_of(west, east, 0)
         assert W2 in proof.signers
-        assert east.do(E1, request_for(west.vouch(proof, proof.signers))) == "signature-wrong"
-        assert east.do(E1, request_for(proof)) == "final"
+        assert east.do(E1, build_submission(west.vouch(proof, proof.signers))) == "signature-wrong"
+        assert east.do(E1, build_submission(proof)) == "final"
 
     def test_notaries_are_not_concerned(self):
         west, east = pair(notaries=2)
@@ -326,11 +326,11 @@ class TestSleeping:
         west.decide(ExpelOffice(W4))
         east.now = 30 * SECOND
 
-        assert east.do(E1, request_for(old)) == "link-asleep"
+        assert east.do(E1, build_submission(old)) == "link-asleep"
         assert carry(west, east) == east.do(E1, HEARTBEAT) == "link-asleep"
-        east.decide(Upgrade(naming("bridge", 1, (W1, W2, W3))))
+        east.decide(Upgrade(format_signers_version("bridge", 1, (W1, W2, W3))))
         assert (east.view().state, east.last(MembersBelieved).signers) == ("open", ())
-        assert east.do(E1, request_for(old)) == "old-members"
+        assert east.do(E1, build_submission(old)) == "old-members"
         assert [carry(west, east, 0), carry(west, east, 1)] == ["final", "final"]
         assert (east.view().believed.epoch, east.view().missing) == (1, 2)
 
@@ -351,7 +351,7 @@ class TestSleeping:
 
     def test_a_time_in_the_future_does_not_either(self):
         west, east, proof = sent(heard_within_us=30 * SECOND)
-        assert east.do(E1, request_for(west.vouch(with_head(proof, time=10**15), WEST))) == "final"
+        assert east.do(E1, build_submission(west.vouch(with_head(proof, time=10**15), WEST))) == "final"
         east.now = 31 * SECOND
 
         assert east.do(E1, HEARTBEAT) == "link-asleep"
@@ -359,8 +359,11 @@ class TestSleeping:
     def test_a_motion_names_offices_and_changed_keys(self):
         keys = (("EE", bytes(32)), ("MT", b""))
 
-        assert named_in(naming("a", 2, ("MT", "EE", "EM"), keys)) == ("a", Signers(2, ("EE", "EM", "MT"), keys))
-        assert named_in("link a epoch 2") is named_in("law 2026-12") is None
+        assert parse_signers_version(format_signers_version("a", 2, ("MT", "EE", "EM"), keys)) == (
+            "a",
+            Signers(2, ("EE", "EM", "MT"), keys),
+        )
+        assert parse_signers_version("link a epoch 2") is parse_signers_version("law 2026-12") is None
 
 
 class TestTwoStories:
@@ -369,17 +372,17 @@ class TestTwoStories:
         false = another_story(west, proof, replace(proof.item, to_office=E2), WEST[1:])
         west.do(W1, HEARTBEAT)
 
-        assert [east.do(E1, request_for(one)) for one in (false, proof)] == ["final", "two-stories"]
+        assert [east.do(E1, build_submission(one)) for one in (false, proof)] == ["final", "two-stories"]
         east.start()
         assert carry(west, east) == east.do(E1, HEARTBEAT) == "link-stopped"
-        east.decide(Upgrade(naming("bridge", 0, (W1,))))
+        east.decide(Upgrade(format_signers_version("bridge", 0, (W1,))))
         assert [carry(west, east, 0), carry(west, east, 1)] == ["taken-before", "final"]
 
     def test_too_few_liars_cannot_stop_a_link(self):
         west, east, proof = sent()
         false = another_story(west, proof, replace(proof.item, to_office=E2), (W3, W4))
 
-        assert [east.do(E1, request_for(one)) for one in (proof, false)] == ["final", "too-few-signatures"]
+        assert [east.do(E1, build_submission(one)) for one in (proof, false)] == ["final", "too-few-signatures"]
         assert east.view().state == "open"
 
     def test_two_answers_to_one_packet_are_two_stories(self):
@@ -388,7 +391,7 @@ class TestTwoStories:
         first = proof_of(east, west)
         second = replace(first.item, number=1, reason="too-late")
         leaves = [encode(first.item), encode(second)]
-        head = replace(first.head, size=2, root=merkle.root(leaves))
-        false = east.vouch(replace(first, head=head, item=second, path=merkle.membership_path(leaves, 1)), EAST)
+        head = replace(first.head, size=2, root=merkle.compute_merkle_root(leaves))
+        false = east.vouch(replace(first, head=head, item=second, path=merkle.compute_audit_path(leaves, 1)), EAST)
 
-        assert [west.do(W1, request_for(one)) for one in (first, false)] == ["final", "two-stories"]
+        assert [west.do(W1, build_submission(one)) for one in (first, false)] == ["final", "two-stories"]

@@ -19,24 +19,24 @@ from ipchain.cli.app import main
 from ipchain.consensus.hub.seals import statement
 from ipchain.encoding import encode
 from ipchain.errors import UsageError
-from ipchain.experiment.certificates import certificates_of
-from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
+from ipchain.experiment.certificates import export_certificates
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
 from ipchain.identity.keys import Ed25519Signer, simulated_seed
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.interop.certificate import issue
-from ipchain.interop.certificate_file import MOST_BYTES, CertificateFile, certificate_text, read_certificate
-from ipchain.interop.consortium_keys import keys_text
+from ipchain.interop.certificate import issue_certificate
+from ipchain.interop.certificate_file import MAX_FILE_BYTES, CertificateFile, format_certificate, read_certificate
+from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.ledger.block import Batch, Block, Header
 from ipchain.ledger.transaction import Transaction, sign
-from ipchain.node.keys import consortium_of, make_keys, open_signer, renewed
-from ipchain.node.keys.consortium import consortium_text
+from ipchain.node.keys import build_consortium, make_keys, open_signer, renew_consortium
+from ipchain.node.keys.consortium import format_consortium
 from ipchain.node.keys.key_store import open_key
 from ipchain.report.verification import verify_certificate
 from ipchain.rights import actions
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.known_keys import keys_known_to
-from ipchain.sentences.catalogue import section
+from ipchain.scenario_driver.known_keys import export_known_keys
+from ipchain.sentences.catalogue import load_section
 from ipchain.simulation.world import SimulatedWorld
 
 SAMPLES = Path(__file__).with_name("certificates")
@@ -68,12 +68,12 @@ def scenario_of(model, more="", offices="[EM, JP, US, AU]", duration=10):
 @cache
 def sold(model):
     """The certificate that all members have vouched for, and its keys."""
-    (taken,) = certificates_of(scenario_of(model), "mark")
+    (taken,) = export_certificates(scenario_of(model), "mark")
     return taken.file, taken.keys
 
 
 def checked(file, keys):
-    return verify_certificate(certificate_text(file), keys_text(keys))
+    return verify_certificate(format_certificate(file), format_keys_file(keys))
 
 
 def signer(file, office):
@@ -93,7 +93,7 @@ def armoured(body):
 
 
 def body_of(file):
-    return base64.b64decode(b"".join(certificate_text(file).splitlines()[2:-1]))
+    return base64.b64decode(b"".join(format_certificate(file).splitlines()[2:-1]))
 
 
 @pytest.mark.parametrize("model", MODELS)
@@ -114,7 +114,7 @@ def test_a_certificate_of_a_run_fits_its_keys_and_is_no_proof(model):
 @pytest.mark.parametrize("model", MODELS)
 def test_every_changed_byte_is_refused(model):
     file, keys = sold(model)
-    body, known, draw = body_of(file), keys_text(keys), random.Random(1)
+    body, known, draw = body_of(file), format_keys_file(keys), random.Random(1)
     assert verify_certificate(armoured(body), known).verdict == "demonstration"
     for at in range(MODELS.index(model) % 3, len(body), 3):  # the campaign changes all
         changed = body[:at] + bytes([body[at] ^ 1 << draw.randrange(8)]) + body[at + 1 :]
@@ -123,7 +123,7 @@ def test_every_changed_byte_is_refused(model):
 
 def test_every_changed_character_and_every_cut_of_the_text_is_refused():
     file, keys = sold("raft")
-    text, known = certificate_text(file), keys_text(keys)
+    text, known = format_certificate(file), format_keys_file(keys)
     for at in (*range(120), *range(len(text) - 60, len(text))):
         assert verify_certificate(text[:at] + bytes([text[at] ^ 1]) + text[at + 1 :], known).reason, at
     assert all(verify_certificate(text[:at], known).reason for at in range(len(text) - 1))
@@ -140,8 +140,8 @@ def test_every_changed_character_and_every_cut_of_the_text_is_refused():
 )
 def test_a_certificate_survives_mail_and_windows(travel):
     file, keys = sold("pbft")
-    assert read_certificate(travel(certificate_text(file).decode())) == file
-    assert verify_certificate(certificate_text(file), keys_text(keys).decode().encode("utf-16")).reason == ""
+    assert read_certificate(travel(format_certificate(file).decode())) == file
+    assert verify_certificate(format_certificate(file), format_keys_file(keys).decode().encode("utf-16")).reason == ""
 
 
 @pytest.mark.parametrize(
@@ -149,7 +149,7 @@ def test_a_certificate_survives_mail_and_windows(travel):
     [
         (b"", "no-certificate"),
         (b"\xff" * 999, "no-certificate"),
-        (b" " * (MOST_BYTES + 1), "too-large"),
+        (b" " * (MAX_FILE_BYTES + 1), "too-large"),
         (armoured(b"") + b"\n" + armoured(b""), "several-certificates"),
         (armoured(b"").replace(b": 1", b": 2"), "other-version"),
         (armoured(b"\x91" * 500_000), "damaged"),
@@ -159,7 +159,7 @@ def test_a_certificate_survives_mail_and_windows(travel):
     ids=range(8),
 )  # fmt: skip
 def test_what_is_no_certificate_is_refused_with_its_reason(raw, reason):
-    found = verify_certificate(raw, keys_text(sold("raft")[1]))
+    found = verify_certificate(raw, format_keys_file(sold("raft")[1]))
     assert (found.reason, found.facts) == (reason, {})
 
 
@@ -177,17 +177,17 @@ def test_what_is_no_certificate_is_refused_with_its_reason(raw, reason):
 )
 def test_keys_that_cannot_be_read_check_nothing(damage):
     file, keys = sold("raft")
-    found = verify_certificate(certificate_text(file), damage(keys_text(keys)))
+    found = verify_certificate(format_certificate(file), damage(format_keys_file(keys)))
     assert (found.verdict, found.reason) == ("unreadable", "keys-unreadable")
 
 
 def test_the_keys_come_from_the_verifier_and_never_from_the_certificate():
     file, keys = sold("pbft")
-    other_seed = certificates_of(scenario_of("pbft", "seed: 99\n"))[0].keys
+    other_seed = export_certificates(scenario_of("pbft", "seed: 99\n"))[0].keys
     real = replace(keys, network="pacific")
 
-    assert verify_certificate(certificate_text(file), None).reason == "no-keys"
-    assert verify_certificate(certificate_text(file), certificate_text(file)).reason == "no-keys-file"
+    assert verify_certificate(format_certificate(file), None).reason == "no-keys"
+    assert verify_certificate(format_certificate(file), format_certificate(file)).reason == "no-keys-file"
     assert checked(file, other_seed).reason == "issuer-signature-wrong"
     assert checked(file, real).reason == "other-network"
     assert checked(replace(file, network="pacific"), real).reason == "issuer-signature-wrong", (
@@ -200,14 +200,14 @@ def test_simulated_signatures_never_pass():
     world.run()
     office = world.copies()["EM"]
     file = office.extract("simulated/sold", world.driver.certificates["proof"], "mark", date(2026, 3, 2))
-    assert checked(file, keys_known_to(office, world.scenario)).verdict == "not-genuine"
+    assert checked(file, export_known_keys(office, world.scenario)).verdict == "not-genuine"
 
 
 def test_swapped_parts_are_refused_even_if_the_issuer_signs_them():
     file, keys = sold("pbft")
     shown = file.certificate
     back = "  - {id: back, assign: {right: mark, at_office: EM, from: bob, to: ann}}\n"
-    other = certificates_of(scenario_of("pbft", back), "mark")[0].file
+    other = export_certificates(scenario_of("pbft", back), "mark")[0].file
     few = replace(shown.proof, signers=shown.proof.signers[:2], signatures=shown.proof.signatures[:2])
 
     assert checked(replace(file, extract=other.extract), keys).reason == "extract-signature-wrong"
@@ -236,7 +236,7 @@ def test_only_the_hub_can_seal():
 
 def test_votes_and_vouchers_count_by_weight():
     offices = "{EM: {weight: 1}, JP: {weight: 7}, US: {weight: 1}, AU: {weight: 1}}"
-    (taken,) = certificates_of(scenario_of("tendermint, voting_power: weights", offices=offices), "mark")
+    (taken,) = export_certificates(scenario_of("tendermint, voting_power: weights", offices=offices), "mark")
     file, proof = taken.file, taken.file.certificate.proof
 
     def reason(voters, vouchers):
@@ -253,7 +253,7 @@ def test_votes_and_vouchers_count_by_weight():
 def then_and_now(model, more, **options):
     """The reasons against the certificate of the step, and against one from the end of the run."""
     scenario = scenario_of(model, more, duration=30, **options)
-    (early,), (late,) = certificates_of(scenario), certificates_of(scenario, "mark")
+    (early,), (late,) = export_certificates(scenario), export_certificates(scenario, "mark")
     return checked(early.file, early.keys), checked(late.file, late.keys), late
 
 
@@ -270,7 +270,7 @@ def test_an_entry_and_votes_under_new_keys_need_the_keys_that_know_them():
   - {id: c, rotate-key: {at_office: US, role: consensus}}
   - {id: back, at: 22 s, assign: {right: mark, at_office: EM, from: bob, to: ann}}
 """
-    (taken,) = certificates_of(scenario_of("tendermint", more, duration=30), "mark", "AU")
+    (taken,) = export_certificates(scenario_of("tendermint", more, duration=30), "mark", "AU")
     assert checked(taken.file, taken.keys).facts["entry"]["reference"] == "back"
     for role, reason in (("event", "entry-signature-wrong"), ("consensus", "no-quorum-for-this-block")):
         stale = tuple(
@@ -321,7 +321,7 @@ def test_the_samples_of_format_1_keep_their_answers():
 def test_the_verifier_needs_no_database_no_event_loop_and_nothing_of_posix(tmp_path):
     scenario = scenario_of("pbft")
     cards = {one.code: make_keys(tmp_path / one.code, "pacific", one.code, None).keys for one in scenario.offices}
-    (tmp_path / "consortium.yaml").write_text(consortium_text(consortium_of("pacific", scenario, cards)))
+    (tmp_path / "consortium.yaml").write_text(format_consortium(build_consortium("pacific", scenario, cards)))
     script = """
 import sys
 sys.modules.update(dict.fromkeys("sqlite3 asyncio cryptography fcntl pwd grp resource termios ssl".split()))
@@ -348,7 +348,7 @@ def test_the_commands_write_from_a_stored_run_and_answer_with_exit_codes(tmp_pat
     Path("cut").write_bytes(Path(file).read_bytes()[:-99])
     shown = read_certificate(Path(file).read_bytes())
     alone = replace(shown.certificate, vouchers=shown.certificate.vouchers[:1])
-    Path("alone").write_bytes(certificate_text(replace(shown, certificate=alone)))
+    Path("alone").write_bytes(format_certificate(replace(shown, certificate=alone)))
     assert [main(["verify", one, "--keys", keys]) for one in (file, "cut", keys, "absent", "alone")] == [0, 1, 2, 2, 3]
     assert main(["verify", file]) == 2
     capsys.readouterr()
@@ -371,28 +371,28 @@ faults:
   - {id: cut, at: 8 s, until: 37 s, partition: {groups: [[EM, JP], [US, AU]]}}
 """
     scenario = scenario_of(model, more, duration=38)
-    taken = [certificates_of(scenario, right)[0] for right in ("mark", "second")]
+    taken = [export_certificates(scenario, right)[0] for right in ("mark", "second")]
     assert [(checked(one.file, one.keys).reason, len(one.keys.refounded_after)) for one in taken] == [("", 1), ("", 1)]
 
 
 def test_a_consortium_file_knows_the_keys_that_were_renewed_in_it(tmp_path):
     scenario, entry = scenario_of("raft"), Transaction("EM", 1, 1, "file", "renew", encode(actions.Renew("mark")))
     cards = {one.code: make_keys(tmp_path / one.code, "pacific", one.code, None).keys for one in scenario.offices}
-    before = consortium_of("pacific", scenario, cards)
+    before = build_consortium("pacific", scenario, cards)
     old, secret = open_signer(tmp_path / "EM", before, "EM", None, test_keys=True), Secret(bytes(32))
     new = Ed25519Signer("EM", "pacific", secret.expose())
     change = RotateKey("EM", KeyRole.EVENT, cards["EM"].event, new.public_key)
     recovery = open_key(tmp_path / "EM", "pacific", "EM", KeyRole.RECOVERY, None, test_keys=True)
-    by_new, by_recovery = (signature_of(change, "pacific", "EM", one) for one in (secret, recovery))
-    after = consortium_text(renewed(before, [SignedChange(change, b"", by_new, by_recovery)], 5)).encode()
+    by_new, by_recovery = (sign_key_change(change, "pacific", "EM", one) for one in (secret, recovery))
+    after = format_consortium(renew_consortium(before, [SignedChange(change, b"", by_new, by_recovery)], 5)).encode()
 
     def reason(height, enters, issues):
         batch = Batch("EM", 0, (sign(entry, enters),))
         block = Block(Header(height, bytes(32), batch.digest, batch.entries_root, 1, 0, bytes(32)), batch)
         extract = replace(sold("raft")[0].extract, height=height)
-        file = CertificateFile("pacific", issue(block, None, 0, issues), extract, b"")
+        file = CertificateFile("pacific", issue_certificate(block, None, 0, issues), extract, b"")
         signed = replace(file, signature=issues.sign("extract", file.statement))
-        return verify_certificate(certificate_text(signed), after).reason
+        return verify_certificate(format_certificate(signed), after).reason
 
     assert [reason(5, old, new), reason(6, new, new)] == ["", ""]
     assert [reason(5, old, old), reason(6, old, new)] == ["signer-changed", "entry-signature-wrong"]
@@ -401,7 +401,7 @@ def test_a_consortium_file_knows_the_keys_that_were_renewed_in_it(tmp_path):
 def test_every_field_of_an_act_has_its_chinese():
     kinds = [*(kind for kind in actions.VERB_OF if kind is not actions.Import), actions.Holding, actions.HeldLicence]
     fields = {field.replace("_", "-") for kind in (*kinds, actions.RoyaltyTerms) for field in kind.__struct_fields__}
-    assert fields - set(section("zh", "word-particular")) == {"share-numerator", "share-denominator"}
+    assert fields - set(load_section("zh", "word-particular")) == {"share-numerator", "share-denominator"}
 
 
 @pytest.mark.slow
@@ -409,7 +409,7 @@ def test_of_an_import_only_the_certified_right_is_shown():
     scenario = ipchain.load("office-joins").value
     right = next(one for held in scenario.holdings for one in held.named)
     admission = tuple(step for step in scenario.steps if not hasattr(step.act, "right"))
-    (taken,) = certificates_of(dataclasses.replace(scenario, steps=admission, expect=()), right)
+    (taken,) = export_certificates(dataclasses.replace(scenario, steps=admission, expect=()), right)
     entry = checked(taken.file, taken.keys).facts["entry"]
     assert (entry["act"], entry["particulars"]["right"]) == ("import", right)
 

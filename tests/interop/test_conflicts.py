@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.interop.status import IPAS, Basis, Word, codes_of, conflicts
-from ipchain.rights.law import TABLES
+from ipchain.interop.status import IPAS, Basis, StatusWord, build_status_codes, find_label_conflicts
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Confidence, Kind
-from ipchain.scenario.data.offices import known_codes, load_profile
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.data.standards import load_standards
 
 TABLE = load_standards().table
@@ -36,23 +36,23 @@ def shown(found):
 
 @pytest.mark.parametrize(("label", "word", "office"), ROWS)
 def test_every_row_that_was_read_is_shown_in_a_conflict(label, word, office):
-    assert (label, word, office) in shown(conflicts(TABLE))
+    assert (label, word, office) in shown(find_label_conflicts(TABLE))
 
 
 def test_no_other_row_is_shown_but_those_of_the_software():
-    others = {row for row in shown(conflicts(TABLE)) if row[2] != IPAS}
+    others = {row for row in shown(find_label_conflicts(TABLE)) if row[2] != IPAS}
     assert others == set(ROWS)
 
 
 def test_every_row_says_where_it_was_read():
-    for conflict in conflicts(TABLE):
+    for conflict in find_label_conflicts(TABLE):
         for row in conflict.rows:
             assert row.word.source == "Global Brand Database code"
             assert row.word.confidence is Confidence.VERIFIED
 
 
 def test_what_contradicts_what():
-    words = {conflict.meaning: [word.value for word in conflict.words] for conflict in conflicts(TABLE)}
+    words = {conflict.meaning: [word.value for word in conflict.words] for conflict in find_label_conflicts(TABLE)}
     assert words == {
         "cancelled": ["Expired", "Ended", "Delete"],
         "surrendered": ["Expired", "Ended"],
@@ -63,15 +63,15 @@ def test_what_contradicts_what():
 
 def test_one_office_contradicts_itself():
     """UKIPO: a registration that is cancelled is Expired, a mark that is cancelled is Ended."""
-    (cancelled,) = [conflict for conflict in conflicts(TABLE, {"GB"}) if conflict.meaning == "cancelled"]
+    (cancelled,) = [conflict for conflict in find_label_conflicts(TABLE, {"GB"}) if conflict.meaning == "cancelled"]
     assert {row.label: row.word.value for row in cancelled.rows if row.where == "GB"} == {
-        "Registration cancelled": Word.EXPIRED,
-        "Cancelled": Word.ENDED,
+        "Registration cancelled": StatusWord.EXPIRED,
+        "Cancelled": StatusWord.ENDED,
     }
 
 
 def test_an_opposed_mark_is_pending_ended_or_registered():
-    (opposed,) = [conflict for conflict in conflicts(TABLE) if conflict.meaning == "opposed"]
+    (opposed,) = [conflict for conflict in find_label_conflicts(TABLE) if conflict.meaning == "opposed"]
     by_office = {row.where: row.word.value.value for row in opposed.rows}
     assert (by_office["EM"], by_office["CH"]) == ("Pending", "Pending")
     assert (by_office["GB"], by_office["IN"]) == ("Ended", "Ended")
@@ -79,38 +79,38 @@ def test_an_opposed_mark_is_pending_ended_or_registered():
 
 
 def test_offices_beyond_the_complete_ones_are_there_where_we_have_a_profile():
-    beyond = set(known_codes()) - set(TABLE.complete.value)
-    assert {row[2] for row in shown(conflicts(TABLE, beyond))} >= {"CA", "EE", "IT", "SG"}
+    beyond = set(list_offices_with_file()) - set(TABLE.complete.value)
+    assert {row[2] for row in shown(find_label_conflicts(TABLE, beyond))} >= {"CA", "EE", "IT", "SG"}
 
 
 def test_among_offices_that_agree_with_one_another_and_the_software_there_is_none():
-    assert conflicts(TABLE, {"EM"}) == ()
-    assert conflicts(TABLE, set()) == ()
+    assert find_label_conflicts(TABLE, {"EM"}) == ()
+    assert find_label_conflicts(TABLE, set()) == ()
 
 
 def test_a_row_that_is_changed_shows():
     """Planted: UKIPO's cancelled registration mapped as everybody else maps it."""
     row = TABLE.offices["EM"]["registration-cancelled"]
     spoilt = replace(TABLE, offices={**TABLE.offices, "GB": {**TABLE.offices["GB"], "registration-cancelled": row}})
-    assert ("Registration cancelled", "Expired", "GB") not in shown(conflicts(spoilt))
-    assert shown(conflicts(spoilt)) != shown(conflicts(TABLE))
+    assert ("Registration cancelled", "Expired", "GB") not in shown(find_label_conflicts(spoilt))
+    assert shown(find_label_conflicts(spoilt)) != shown(find_label_conflicts(TABLE))
 
 
 def test_the_offices_own_row_goes_before_the_rule_of_the_model():
     def word(office, code, basis):
         mode = load_profile(office).legal.opposition[MARK].mode.value
-        return codes_of(TABLE, office, MARK, TABLES[MARK][mode], basis).word(code)
+        return build_status_codes(TABLE, office, MARK, LIFE_CYCLE_TABLES[MARK][mode], basis).word(code)
 
-    assert word("GB", "opposed", Basis.MODEL) is Word.ENDED
-    assert word("EM", "opposed", Basis.MODEL) is Word.PENDING
-    assert word("AU", "opposed", Basis.MODEL) is Word.PENDING
+    assert word("GB", "opposed", Basis.MODEL) is StatusWord.ENDED
+    assert word("EM", "opposed", Basis.MODEL) is StatusWord.PENDING
+    assert word("AU", "opposed", Basis.MODEL) is StatusWord.PENDING
     assert word("AU", "opposed", Basis.SOURCES) is None
-    assert word("DE", "challenged", Basis.SOURCES) is Word.REGISTERED
-    assert word("BR", "sobrestado", Basis.SOURCES) is Word.PENDING
+    assert word("DE", "challenged", Basis.SOURCES) is StatusWord.REGISTERED
+    assert word("BR", "sobrestado", Basis.SOURCES) is StatusWord.PENDING
 
 
 def test_labels_of_marks_say_nothing_about_patents():
-    cycle = TABLES[Kind.PATENT][load_profile("DE").legal.opposition[Kind.PATENT].mode.value]
-    assert not codes_of(TABLE, "DE", Kind.PATENT, cycle, Basis.SOURCES).words
-    assert codes_of(TABLE, "DE", Kind.PATENT, cycle, Basis.MODEL).word("in-force") is Word.REGISTERED
-    assert codes_of(TABLE, "DE", Kind.PATENT, cycle, Basis.MODEL).word("ceased") is None
+    cycle = LIFE_CYCLE_TABLES[Kind.PATENT][load_profile("DE").legal.opposition[Kind.PATENT].mode.value]
+    assert not build_status_codes(TABLE, "DE", Kind.PATENT, cycle, Basis.SOURCES).words
+    assert build_status_codes(TABLE, "DE", Kind.PATENT, cycle, Basis.MODEL).word("in-force") is StatusWord.REGISTERED
+    assert build_status_codes(TABLE, "DE", Kind.PATENT, cycle, Basis.MODEL).word("ceased") is None

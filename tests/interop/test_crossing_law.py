@@ -35,9 +35,9 @@ from msgspec.structs import replace
 
 from ipchain.encoding import encode
 from ipchain.governance.motions import Upgrade
-from ipchain.interop.link import releasing
+from ipchain.interop.link import format_release_version
 from ipchain.interop.packets import Release, Send
-from ipchain.interop.proofs import request_for
+from ipchain.interop.proofs import build_submission
 from ipchain.ledger import merkle
 from ipchain.rights import packed_store
 from ipchain.rights.actions import Extend, Freeze, Surrender, Unfreeze
@@ -115,7 +115,7 @@ class TestExtension:
         cross(west, east, W1, recognition(west))
 
         for right in (ledger.first.registers.right("mark") for ledger in (west, east)):
-            assert packed_store.unpacked(packed_store.packed(right)) == right
+            assert packed_store.unpack_right(packed_store.pack_right(right)) == right
 
 
 class TestRecognition:
@@ -237,10 +237,10 @@ class TestMove:
         west, east = pair()
         west.do(W1, move())
         carry(west, east)
-        west.decide(Upgrade(releasing("bridge", 1)))
+        west.decide(Upgrade(format_release_version("bridge", 1)))
 
         assert [west.do(W2, Release("bridge", number)) for number in (0, 1)] == ["not-released", "unknown-packet"]
-        west.decide(Upgrade(releasing("bridge", 0)))
+        west.decide(Upgrade(format_release_version("bridge", 0)))
         assert west.start().do(W2, Release("bridge", 0)) == "final"
         assert (west.last(PacketSettled).reason, west.right().title, east.right().title) == ("released", "here", "here")
         assert carry(east, west) == "unknown-packet"
@@ -283,9 +283,9 @@ def test_nonsense_that_enough_members_signed_is_answered_and_stops_nobody(fields
     west.do(W1, move())
     proof = proof_of(west, east)
     item = replace(proof.item, dossier=replace(proof.item.dossier, **fields))
-    false = replace(proof, item=item, head=replace(proof.head, root=merkle.root([encode(item)])))
+    false = replace(proof, item=item, head=replace(proof.head, root=merkle.compute_merkle_root([encode(item)])))
 
-    assert east.do(E1, request_for(west.vouch(false, WEST))) == "unreadable"
+    assert east.do(E1, build_submission(west.vouch(false, WEST))) == "unreadable"
     assert east.view().items[0].reason == "unreadable"
 
 

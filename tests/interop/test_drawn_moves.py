@@ -8,7 +8,7 @@ from linked_ledgers import CODES, EXPIRES_US, Ledger, broken, extension, filing,
 from ipchain.governance.motions import AdmitOffice, ExpelOffice
 from ipchain.interop import border
 from ipchain.interop.inbox import Inbox
-from ipchain.interop.proofs import request_for
+from ipchain.interop.proofs import build_submission
 from ipchain.random_streams import RandomStream
 from ipchain.rights import crossing, judge
 from ipchain.rights.actions import Freeze, Unfreeze
@@ -58,7 +58,7 @@ def played(seed, notaries=0):
             case "carry" if size:
                 number = draw.choose((min(there.view(link).missing, size - 1), draw.below(size)))
                 if proof := proof_of(here, there, number, link):
-                    carried.append((there, request_for(proof)))
+                    carried.append((there, build_submission(proof)))
                     there.do(to, carried[-1][1])
             case "again" if carried:
                 there, request = draw.choose(carried)
@@ -103,7 +103,7 @@ def _judged_twice(monkeypatch):
 
 MISTAKES = {
     "the title goes home on any answer": lambda patch: patch.setattr(crossing, "settle", _home_anyway),
-    "a sale without title": lambda patch: patch.setattr(judge, "_refusal_without_title", lambda *_: ""),
+    "a sale without title": lambda patch: patch.setattr(judge, "_check_title_location", lambda *_: ""),
     "a refused packet is judged again": _judged_twice,
 }
 

@@ -18,7 +18,7 @@ from ipchain.governance.motions import (
     SuspendOffice,
     Upgrade,
 )
-from ipchain.interop.link import naming
+from ipchain.interop.link import format_signers_version
 from ipchain.interop.packets import Send
 from ipchain.names import SECOND
 
@@ -98,7 +98,7 @@ def test_a_followed_decision_is_not_passed_on_as_one_s_own():
 def test_other_kinds_and_decisions_about_links_are_not_followed():
     west, east = linked(kinds=("upgrade",))
     assert cross(west, east, W1, adopt(west, "a", SuspendOffice(SHARED))) == "not-followed-here"
-    assert west.do(W1, adopt(west, "b", Upgrade(naming("other", 1, (E4,))))) == "final"
+    assert west.do(W1, adopt(west, "b", Upgrade(format_signers_version("other", 1, (E4,))))) == "final"
     assert carry(west, east) == "not-followed-here"
 
 

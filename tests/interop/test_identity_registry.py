@@ -8,14 +8,14 @@ from linked_ledgers import E1, EAST, W1, W2, W3, W4, WEST, Ledger, carry, filing
 
 from ipchain.encoding import size_bytes
 from ipchain.identity.holder_names import Spelling
-from ipchain.identity.holders import MOST_CHARACTERS, Enrol, Merge, Split
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, act_of_change, signature_of
-from ipchain.identity.key_history import first_keys
+from ipchain.identity.holders import MAX_CHARACTERS, Enrol, Merge, Split
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change, to_key_act
+from ipchain.identity.key_history import build_initial_key_history
 from ipchain.identity.keys import Ed25519Signer, simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.interop.border import MOST_PACKET_BYTES
+from ipchain.interop.border import MAX_PACKET_BYTES
 from ipchain.interop.packets import Handover, Packet, Send
 from ipchain.names import MINUTE
 from ipchain.trace import KeyChanged
@@ -36,7 +36,7 @@ def linked(registry="west"):
     ledgers = Ledger("west", WEST[:3], (SHARED,)), Ledger("east", (*EAST[:3], SHARED))
     for one in ledgers:
         keys = {code: PublicKeys(*(public(f"{code}/{role.value}") for role in KeyRole)) for code in one.codes}
-        one.config["keys"] = first_keys(one.network, keys)
+        one.config["keys"] = build_initial_key_history(one.network, keys)
     join(*ledgers, registry=registry, registered=(SHARED,))
     return tuple(one.start() for one in ledgers)
 
@@ -51,9 +51,9 @@ def change(ledger, old, new=""):
         if new
         else RevokeKey(SHARED, KeyRole.EVENT, public(old))
     )
-    by_new = signature_of(what, ledger.network, SHARED, secret(new)) if new else b""
-    by_recovery = signature_of(what, ledger.network, SHARED, secret(f"{SHARED}/recovery"))
-    return act_of_change(SignedChange(what, by_new=by_new, by_recovery=by_recovery))
+    by_new = sign_key_change(what, ledger.network, SHARED, secret(new)) if new else b""
+    by_recovery = sign_key_change(what, ledger.network, SHARED, secret(f"{SHARED}/recovery"))
+    return to_key_act(SignedChange(what, by_new=by_new, by_recovery=by_recovery))
 
 
 def test_a_revoked_key_ends_on_the_other_ledger_however_late_the_packet_is():
@@ -116,7 +116,7 @@ def test_a_holder_merged_and_split_again_has_the_registry_s_identifier_in_any_or
     [
         (enrol("c", " "), "spelling-impossible"),
         (enrol("c", "Аврора"), "spelling-impossible"),
-        (enrol("c", "x" * (MOST_CHARACTERS + 1)), "spelling-impossible"),
+        (enrol("c", "x" * (MAX_CHARACTERS + 1)), "spelling-impossible"),
         (enrol("a"), "record-exists"),
         (Merge("a", "c"), "record-unknown"),
         (Split(()), "record-unknown"),
@@ -132,7 +132,7 @@ def test_a_wrong_act_is_refused_and_tells_nobody(act, reason):
 
 def test_a_merge_of_many_long_records_leaves_in_packets_that_fit():
     west, east = linked()
-    long = "\U0001f600" * (MOST_CHARACTERS - 2)
+    long = "\U0001f600" * (MAX_CHARACTERS - 2)
     west.block(
         west.signed(W1, enrol("a", "Borealis")),
         *(west.signed(W1, Enrol(f"{long}{n}", long, Spelling("A", "DE"))) for n in range(20)),
@@ -140,5 +140,5 @@ def test_a_merge_of_many_long_records_leaves_in_packets_that_fit():
     assert [west.do(one, Merge("a", f"{long}0")) for one in (W1, W2)] == ["pending", "final"]
     packets = [item for item in west.view(start=21).items if isinstance(item, Packet)]
     assert [len(one.notice.records) for one in packets] == [8, 8, 4]
-    assert max(map(size_bytes, packets)) <= MOST_PACKET_BYTES
+    assert max(map(size_bytes, packets)) <= MAX_PACKET_BYTES
     assert carry(west, east, 21) == "final"

@@ -7,25 +7,25 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.interop.office_pairs import all_pairs
+from ipchain.interop.office_pairs import measure_all_pairs
 from ipchain.interop.status import (
     NO_COMMON_CODE,
     ONE_WORD_ONLY,
     Basis,
-    Codes,
-    Word,
-    codes_of,
+    StatusCodes,
+    StatusWord,
+    build_status_codes,
     cohens_kappa,
-    coverage,
-    kappa,
+    compute_mapping_coverage,
+    compute_status_kappa,
 )
 from ipchain.names import OfficeId
-from ipchain.rights.law import TABLES
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.data.standards import load_standards
 
-P, R, X, E = Word.PENDING, Word.REGISTERED, Word.EXPIRED, Word.ENDED
+P, R, X, E = StatusWord.PENDING, StatusWord.REGISTERED, StatusWord.EXPIRED, StatusWord.ENDED
 STANDARDS = load_standards()
 COMPLETE = STANDARDS.table.complete.value
 MARK = Kind.TRADE_MARK
@@ -43,7 +43,9 @@ def brute_kappa(ratings):
 
 def codes(office, basis):
     legal = load_profile(office).legal
-    return codes_of(STANDARDS.table, office, MARK, TABLES[MARK][legal.opposition[MARK].mode.value], basis)
+    return build_status_codes(
+        STANDARDS.table, office, MARK, LIFE_CYCLE_TABLES[MARK][legal.opposition[MARK].mode.value], basis
+    )
 
 
 class TestByHand:
@@ -79,21 +81,21 @@ class TestByHand:
     )
     def test_the_pairs_for_which_rows_were_read(self, one, other, value, items):
         for a, b in permutations((one, other)):
-            found = kappa(codes(a, Basis.SOURCES), codes(b, Basis.SOURCES))
+            found = compute_status_kappa(codes(a, Basis.SOURCES), codes(b, Basis.SOURCES))
             assert (found.value, found.items) == (value, items)
 
     def test_em_and_gb_in_the_model(self):
         """Nine states. Equal: published Pending, registered and in-grace Registered, refused and withdrawn Ended,
         expired Expired; apart on opposed, surrendered and cancelled: o = 6/9. EM has Pending 2, Registered 2, Ended 4,
         Expired 1; GB 1, 2, 3, 3: e = (2 + 4 + 12 + 3) / 81 = 7/27. kappa = (18 - 7) / (27 - 7)."""
-        found = kappa(codes("EM", Basis.MODEL), codes("GB", Basis.MODEL))
+        found = compute_status_kappa(codes("EM", Basis.MODEL), codes("GB", Basis.MODEL))
         assert (found.items, found.agreed, found.expected) == (9, Fraction(2, 3), Fraction(7, 27))
         assert found.value == Fraction(11, 20)
 
 
 class TestAgainstTheSecondComputation:
     @pytest.mark.slow
-    @given(st.lists(st.tuples(st.sampled_from(Word), st.sampled_from(Word)), max_size=12))
+    @given(st.lists(st.tuples(st.sampled_from(StatusWord), st.sampled_from(StatusWord)), max_size=12))
     def test_any_ratings(self, ratings):
         found = cohens_kappa(ratings)
         assert found.value == brute_kappa(ratings)
@@ -102,7 +104,7 @@ class TestAgainstTheSecondComputation:
 
     @pytest.mark.slow
     def test_every_pair_of_the_complete_offices_on_both_bases(self):
-        pairs = all_pairs([load_profile(code).legal for code in COMPLETE], STANDARDS.model, STANDARDS.table)
+        pairs = measure_all_pairs([load_profile(code).legal for code in COMPLETE], STANDARDS.model, STANDARDS.table)
         assert len(pairs) == 14 * 13
         for pair in pairs:
             for basis, agreed in ((Basis.SOURCES, pair.sources), (Basis.MODEL, pair.model)):
@@ -115,24 +117,24 @@ class TestAgainstTheSecondComputation:
 class TestCoverage:
     def test_it_counts_the_senders_codes_that_both_have_a_word_for(self):
         fact = STANDARDS.table.words[P]
-        one = Codes(OfficeId("AA"), ("a", "b", "c"), {"a": fact, "b": fact}, 3)
-        other = Codes(OfficeId("BB"), ("a", "c", "d", "e"), {"a": fact, "c": fact, "e": fact}, 4)
-        assert coverage(one, other).share == Fraction(1, 3)
-        assert coverage(other, one).share == Fraction(1, 4)
+        one = StatusCodes(OfficeId("AA"), ("a", "b", "c"), {"a": fact, "b": fact}, 3)
+        other = StatusCodes(OfficeId("BB"), ("a", "c", "d", "e"), {"a": fact, "c": fact, "e": fact}, 4)
+        assert compute_mapping_coverage(one, other).share == Fraction(1, 3)
+        assert compute_mapping_coverage(other, one).share == Fraction(1, 4)
 
     def test_an_office_without_codes_has_none(self):
-        assert coverage(Codes(OfficeId("AA"), (), {}, 0), codes("EM", Basis.MODEL)).share is None
+        assert compute_mapping_coverage(StatusCodes(OfficeId("AA"), (), {}, 0), codes("EM", Basis.MODEL)).share is None
 
     def test_unknown_labels_lower_it(self):
         """The EUIPO's register knows nine codes; a row was read for three of them, and for the same three at UKIPO."""
-        assert coverage(codes("EM", Basis.SOURCES), codes("GB", Basis.SOURCES)).share == Fraction(3, 9)
-        assert coverage(codes("CN", Basis.SOURCES), codes("GB", Basis.SOURCES)).share == 0
+        assert compute_mapping_coverage(codes("EM", Basis.SOURCES), codes("GB", Basis.SOURCES)).share == Fraction(3, 9)
+        assert compute_mapping_coverage(codes("CN", Basis.SOURCES), codes("GB", Basis.SOURCES)).share == 0
 
     def test_an_office_that_publishes_six_states_uses_six_codes(self):
         assert codes("JP", Basis.SOURCES).used == 6
 
     def test_a_mark_opposed_after_registration_has_no_code_where_opposition_comes_before(self):
-        to_em = coverage(codes("DE", Basis.MODEL), codes("EM", Basis.MODEL))
+        to_em = compute_mapping_coverage(codes("DE", Basis.MODEL), codes("EM", Basis.MODEL))
         missing = [code for code in codes("DE", Basis.MODEL).codes if code not in codes("EM", Basis.MODEL).words]
         assert missing == ["challenged"]
         assert to_em.share == Fraction(6, 7)

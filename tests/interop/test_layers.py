@@ -15,7 +15,17 @@ from ipchain.errors import InvariantViolation
 from ipchain.governance.reasons import REASONS as GOVERNANCE
 from ipchain.interop import certificate as proof
 from ipchain.interop import layers
-from ipchain.interop.layers import HARMLESS, LAYER_OF, Family, Handed, Layer, Passed, layer_of, pass_rates, score
+from ipchain.interop.layers import (
+    HARMLESS,
+    LAYER_OF,
+    ExchangeOutcome,
+    Layer,
+    LayerCounts,
+    ReasonFamily,
+    compute_interoperability_score,
+    count_passes_by_layer,
+    get_layer,
+)
 from ipchain.office import mempool
 from ipchain.rights.reasons import REASONS as RIGHTS
 
@@ -27,17 +37,17 @@ CERTIFICATE = {
 }  # fmt: skip
 
 CLOSED = {
-    Family.RIGHTS: set(RIGHTS),
-    Family.GOVERNANCE: set(GOVERNANCE),
-    Family.ADMISSION: {
+    ReasonFamily.RIGHTS: set(RIGHTS),
+    ReasonFamily.GOVERNANCE: set(GOVERNANCE),
+    ReasonFamily.ADMISSION: {
         mempool.KNOWN, mempool.UNREADABLE, mempool.NOT_SIGNED, mempool.TOO_LONG, mempool.FULL, mempool.NO_KEY,
     },
-    Family.CERTIFICATE: CERTIFICATE | {"no-certificate"},
-    Family.PROTOCOL: set().union(
+    ReasonFamily.CERTIFICATE: CERTIFICATE | {"no-certificate"},
+    ReasonFamily.PROTOCOL: set().union(
         reasons.SUSPICIOUS, reasons.ORDINARY, refusals.ALL, hub.ALL, hotstuff.ALL, tendermint.ALL, authority.ALL
     ),
-    Family.NETWORK: {"lost", "partition", "stopped"},
-    Family.MEASURED: {
+    ReasonFamily.NETWORK: {"lost", "partition", "stopped"},
+    ReasonFamily.MEASURED: {
         layers.NOT_DELIVERED, layers.NO_PLACE, layers.NO_CODE, layers.READ_OTHERWISE, layers.ANSWERED_LATE,
         layers.DELIVERED_LATE, layers.NOT_ANSWERED,
     },
@@ -45,28 +55,28 @@ CLOSED = {
 """The lists that codes come from, gathered where they are made."""
 
 
-@pytest.mark.parametrize("family", Family)
+@pytest.mark.parametrize("family", ReasonFamily)
 def test_every_code_of_the_list_has_a_layer_and_no_other_code_has_one(family):
     assert set(LAYER_OF[family]) == CLOSED[family]
 
 
-@pytest.mark.parametrize("family", Family)
+@pytest.mark.parametrize("family", ReasonFamily)
 def test_no_code_stands_under_two_layers(family):
-    counted = Counter(code for codes in layers._PLACES[family].values() for code in codes)
+    counted = Counter(code for codes in layers._CODES_BY_LAYER[family].values() for code in codes)
     assert [code for code, times in counted.items() if times > 1] == []
 
 
 def test_a_planted_code_without_a_layer_is_seen():
-    assert set(LAYER_OF[Family.RIGHTS]) != CLOSED[Family.RIGHTS] | {"planted"}
+    assert set(LAYER_OF[ReasonFamily.RIGHTS]) != CLOSED[ReasonFamily.RIGHTS] | {"planted"}
     with pytest.raises(InvariantViolation, match=r"layers\.code-known"):
-        layer_of("planted", Family.RIGHTS)
+        get_layer("planted", ReasonFamily.RIGHTS)
 
 
 def test_one_word_of_two_lists_means_what_its_list_means():
     assert "name-missing" in RIGHTS
     assert "name-missing" in GOVERNANCE
-    assert layer_of("too-late", Family.GOVERNANCE, Family.RIGHTS) is ORGANISATIONAL
-    assert layer_of("number-used", Family.GOVERNANCE, Family.RIGHTS) is TECHNICAL
+    assert get_layer("too-late", ReasonFamily.GOVERNANCE, ReasonFamily.RIGHTS) is ORGANISATIONAL
+    assert get_layer("number-used", ReasonFamily.GOVERNANCE, ReasonFamily.RIGHTS) is TECHNICAL
 
 
 @pytest.mark.parametrize(
@@ -80,7 +90,7 @@ def test_one_word_of_two_lists_means_what_its_list_means():
     ],
 )
 def test_where_some_codes_belong(code, layer):
-    assert layer_of(code, Family.RIGHTS) is layer
+    assert get_layer(code, ReasonFamily.RIGHTS) is layer
 
 
 def test_refusals_in_the_ordinary_course_are_harmless_and_the_others_are_not():
@@ -93,20 +103,25 @@ def test_refusals_in_the_ordinary_course_are_harmless_and_the_others_are_not():
 class TestRates:
     def test_what_is_stopped_does_not_reach_the_layers_above(self):
         handed = [
-            Handed(TECHNICAL),
-            Handed(SEMANTIC),
-            Handed(ORGANISATIONAL),
-            Handed(LEGAL),
-            Handed(None),
-            Handed(None),
+            ExchangeOutcome(TECHNICAL),
+            ExchangeOutcome(SEMANTIC),
+            ExchangeOutcome(ORGANISATIONAL),
+            ExchangeOutcome(LEGAL),
+            ExchangeOutcome(None),
+            ExchangeOutcome(None),
         ]
-        rates = pass_rates(handed)
+        rates = count_passes_by_layer(handed)
         assert [(one.reached, one.passed) for one in rates] == [(6, 5), (5, 4), (4, 3), (3, 2)]
-        assert score(rates).strict == Fraction(2, 6), "the product is the share that got through"
-        assert (score(rates).weakest, score(rates).link) == (Fraction(2, 3), LEGAL)
+        assert compute_interoperability_score(rates).strict == Fraction(2, 6), (
+            "the product is the share that got through"
+        )
+        assert (compute_interoperability_score(rates).weakest, compute_interoperability_score(rates).link) == (
+            Fraction(2, 3),
+            LEGAL,
+        )
 
     def test_what_nobody_can_tell_is_counted_apart_and_goes_on(self):
-        rates = pass_rates([Handed(None, frozenset({SEMANTIC})), Handed(LEGAL)])
+        rates = count_passes_by_layer([ExchangeOutcome(None, frozenset({SEMANTIC})), ExchangeOutcome(LEGAL)])
         assert [(one.reached, one.passed, one.unjudged) for one in rates] == [
             (2, 2, 0),
             (1, 1, 1),
@@ -115,15 +130,15 @@ class TestRates:
         ]
 
     def test_nothing_handed_over_gives_no_rate_and_no_score(self):
-        rates = pass_rates([])
+        rates = count_passes_by_layer([])
         assert {one.rate for one in rates} == {None}
-        assert score(rates) == layers.Score(None, None, None)
+        assert compute_interoperability_score(rates) == layers.InteroperabilityScore(None, None, None)
 
     def test_a_layer_that_saw_nothing_leaves_no_score(self):
-        rates = pass_rates([Handed(TECHNICAL)])
+        rates = count_passes_by_layer([ExchangeOutcome(TECHNICAL)])
         assert rates[0].rate == 0
         assert rates[1].rate is None
-        assert score(rates).strict is None
+        assert compute_interoperability_score(rates).strict is None
 
     def test_the_lowest_of_equally_weak_layers_is_named(self):
-        assert score([Passed(layer, 2, 1) for layer in Layer]).link is TECHNICAL
+        assert compute_interoperability_score([LayerCounts(layer, 2, 1) for layer in Layer]).link is TECHNICAL

@@ -24,15 +24,15 @@ from msgspec.structs import replace
 
 from ipchain.encoding import encode
 from ipchain.governance.motions import Upgrade
-from ipchain.interop.link import naming
+from ipchain.interop.link import format_signers_version
 from ipchain.interop.packets import Send
-from ipchain.interop.proofs import request_for
+from ipchain.interop.proofs import build_submission
 from ipchain.ledger.merkle import MerkleLog
 from ipchain.random_streams import RandomStream
 from ipchain.rights import actions
-from ipchain.rights.law import laws_of
-from ipchain.rights.neighbours import SHARES, Neighbours
-from ipchain.rights.record_items import LISTS, TITLE, Filing, decode_items, encode_items
+from ipchain.rights.law import build_office_laws
+from ipchain.rights.neighbours import SHAREABLE_GROUPS, Neighbours
+from ipchain.rights.record_items import LIST_TYPES, TITLE, Filing, decode_items, encode_items
 from ipchain.rights.right import Right
 
 SEATS = {"west": WEST, "east": EAST}
@@ -46,7 +46,9 @@ def linked():
     for here, peer in ((west, east), (east, west)):
         profiles = {code: LAW[code] for code in peer.codes}
         link_to = dict.fromkeys(profiles, "bridge")
-        neighbours = Neighbours(here.name, SEATS, profiles, laws_of(profiles), link_to, {"bridge": SHARES})
+        neighbours = Neighbours(
+            here.name, SEATS, profiles, build_office_laws(profiles), link_to, {"bridge": SHAREABLE_GROUPS}
+        )
         here.links["bridge"] = replace(here.links["bridge"], neighbours=neighbours)
         here.start()
     assert west.do(W1, filing()) == "final"
@@ -82,7 +84,7 @@ def lie(west, east, change):
         log.append(encode(one))
     size = item.number + 1
     false = replace(proof, head=replace(proof.head, root=log.root(size)), item=item, path=log.path(item.number, size))
-    return east.do(E2, request_for(west.vouch(false, WEST)))
+    return east.do(E2, build_submission(west.vouch(false, WEST)))
 
 
 def changed(sort, **fields):
@@ -96,7 +98,18 @@ def changed(sort, **fields):
 
 
 def test_every_field_of_a_right_is_in_an_item_or_is_local():
-    items = {"title", "scope", "words", "parts", "unrecorded_at", "awaiting", "tacit", "international", "items", *LISTS}
+    items = {
+        "title",
+        "scope",
+        "words",
+        "parts",
+        "unrecorded_at",
+        "awaiting",
+        "tacit",
+        "international",
+        "items",
+        *LIST_TYPES,
+    }
 
     assert set(Right.__struct_fields__) - items - set(Filing.__struct_fields__) == {"id", "history", "abroad"}
 
@@ -174,7 +187,7 @@ def test_a_reopened_link_gets_everything_again_and_forgets_a_false_version():
 
     assert lie(west, east, stolen) == "final"
     assert east.right().owners == (("thief", 1, 1),)
-    east.decide(Upgrade(naming("bridge", 0, WEST)))
+    east.decide(Upgrade(format_signers_version("bridge", 0, WEST)))
     settle(west, east)
 
     assert record(east) == record(west)

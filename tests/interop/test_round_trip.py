@@ -7,17 +7,25 @@ from fractions import Fraction
 import pytest
 from msgspec import structs
 
-from ipchain.interop.office_pairs import all_pairs, partner, specimens
-from ipchain.interop.record import Key, Record, record_of, specimen
-from ipchain.interop.record_form import RULES, Held, form_of
-from ipchain.interop.round_trip import UNSAID, Trip, from_common, in_form, there_and_back, to_common, together
-from ipchain.interop.status import Word
+from ipchain.interop.office_pairs import build_partner, build_specimens, measure_all_pairs
+from ipchain.interop.record import FieldKey, Record, build_record, build_specimen
+from ipchain.interop.record_form import RULES, FieldSupport, build_office_form
+from ipchain.interop.round_trip import (
+    UNKNOWN_VALUE,
+    RoundTrip,
+    from_common,
+    measure_round_trip,
+    restrict_to_form,
+    sum_round_trips,
+    to_common,
+)
+from ipchain.interop.status import StatusWord
 from ipchain.names import Digest
-from ipchain.rights.law import TABLES, office_law
+from ipchain.rights.law import LIFE_CYCLE_TABLES, build_office_law
 from ipchain.rights.legal_profile import Confidence, Fact, Kind, OppositionMode
 from ipchain.rights.licences import Licence
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import new_office_record
+from ipchain.rights.parts import open_part
 from ipchain.rights.right import Right
 from ipchain.rights.title import Title, Token, sole_title
 from ipchain.rights.view import EntryAt
@@ -29,7 +37,7 @@ MODEL, TABLE = STANDARDS.model, STANDARDS.table
 COMPLETE = [load_profile(code).legal for code in TABLE.complete.value]
 MARK, PATENT = Kind.TRADE_MARK, Kind.PATENT
 DAY = date(2026, 3, 2)
-STATUS = Key("status")
+STATUS = FieldKey("status")
 
 
 def legal(office):
@@ -37,11 +45,11 @@ def legal(office):
 
 
 def side(office, kind=MARK, profile=None, model=MODEL, table=TABLE):
-    return partner(profile or legal(office), kind, model, table).side
+    return build_partner(profile or legal(office), kind, model, table).side
 
 
 def held(office, field, kind=MARK, profile=None):
-    return form_of(profile or legal(office), kind, MODEL).places[field].held
+    return build_office_form(profile or legal(office), kind, MODEL).places[field].held
 
 
 def fact(value):
@@ -49,7 +57,7 @@ def fact(value):
 
 
 def mark(state, *fields, office="EM"):
-    return Record(office, MARK, {STATUS: state, **{Key(field): f"a {field}" for field in fields}})
+    return Record(office, MARK, {STATUS: state, **{FieldKey(field): f"a {field}" for field in fields}})
 
 
 class TestForms:
@@ -59,19 +67,19 @@ class TestForms:
     @pytest.mark.parametrize(
         ("office", "field", "answer"),
         [
-            ("EM", "opposition_until", Held.YES),
-            ("RU", "opposition_until", Held.NO),
-            ("IB", "opposition_until", Held.NO),
-            ("EM", "divided_from", Held.YES),
-            ("CN", "divided_from", Held.UNKNOWN),
-            ("EM", "licence_territory", Held.YES),
-            ("US", "licence_territory", Held.UNKNOWN),
-            ("IB", "licence_sublicence", Held.NO),
-            ("EM", "licence_exclusive", Held.YES),
-            ("CH", "licence_exclusive", Held.YES),
-            ("DE", "licence_exclusive", Held.UNKNOWN),
-            ("EM", "owner_shares", Held.UNKNOWN),
-            ("EM", "restriction", Held.UNKNOWN),
+            ("EM", "opposition_until", FieldSupport.YES),
+            ("RU", "opposition_until", FieldSupport.NO),
+            ("IB", "opposition_until", FieldSupport.NO),
+            ("EM", "divided_from", FieldSupport.YES),
+            ("CN", "divided_from", FieldSupport.UNKNOWN),
+            ("EM", "licence_territory", FieldSupport.YES),
+            ("US", "licence_territory", FieldSupport.UNKNOWN),
+            ("IB", "licence_sublicence", FieldSupport.NO),
+            ("EM", "licence_exclusive", FieldSupport.YES),
+            ("CH", "licence_exclusive", FieldSupport.YES),
+            ("DE", "licence_exclusive", FieldSupport.UNKNOWN),
+            ("EM", "owner_shares", FieldSupport.UNKNOWN),
+            ("EM", "restriction", FieldSupport.UNKNOWN),
         ],
     )
     def test_what_the_profile_says(self, office, field, answer):
@@ -79,38 +87,38 @@ class TestForms:
 
     def test_every_answer_but_unknown_that_differs_by_office_names_its_fact(self):
         for profile in COMPLETE:
-            for name, place in form_of(profile, MARK, MODEL).places.items():
-                assert place.fact is None or place.held is not Held.UNKNOWN, name
-                assert place.fact is not None or place.held is not Held.NO, name
+            for name, place in build_office_form(profile, MARK, MODEL).places.items():
+                assert place.fact is None or place.held is not FieldSupport.UNKNOWN, name
+                assert place.fact is not None or place.held is not FieldSupport.NO, name
 
     def test_a_register_without_licences_has_no_place_for_anything_about_them(self):
         profile = legal("EM")
         profile = replace(profile, licence=replace(profile.licence, recordable=fact(False)))
         answers = {name: held("EM", name, profile=profile) for name in RULES if name.startswith("licence_")}
-        assert set(answers.values()) == {Held.NO}
+        assert set(answers.values()) == {FieldSupport.NO}
         assert len(answers) == 7
 
     def test_a_kind_that_is_not_kept_has_no_form(self):
-        assert not form_of(legal("EM"), PATENT, MODEL).kept
+        assert not build_office_form(legal("EM"), PATENT, MODEL).kept
 
     def test_a_patent_has_ipc_symbols_and_no_nice_classes(self):
-        places = form_of(legal("DE"), PATENT, MODEL).places
+        places = build_office_form(legal("DE"), PATENT, MODEL).places
         assert "ipc" in places
         assert "nice_classes" not in places
 
     def test_a_right_that_cannot_be_renewed_has_no_grace(self):
-        assert held("DE", "grace_until", PATENT) is Held.NO
+        assert held("DE", "grace_until", PATENT) is FieldSupport.NO
 
     def test_a_field_is_held_where_a_source_says_so_and_the_profile_does_not(self):
-        assert held("EM", "licence_exclusive") is Held.YES
+        assert held("EM", "licence_exclusive") is FieldSupport.YES
         without = {**MODEL, "licence_exclusive": replace(MODEL["licence_exclusive"], held_by={})}
-        assert form_of(legal("EM"), MARK, without).places["licence_exclusive"].held is Held.UNKNOWN
+        assert build_office_form(legal("EM"), MARK, without).places["licence_exclusive"].held is FieldSupport.UNKNOWN
 
 
 class TestRecords:
     def right(self, office="EM", owners=None, licences=()):
-        law = office_law(legal(office)).kinds[MARK]
-        part = new_office_record(office, law, "018000001", DAY, DAY)
+        law = build_office_law(legal(office)).kinds[MARK]
+        part = open_part(office, law, "018000001", DAY, DAY)
         return Right(
             id="aurora", kind=MARK, origin=office, filed_on=DAY, words="AURORA", scope=(9, 42), ipc=(), documents=(),
             priority_of="", title=owners or sole_title("north"), parts=(part,),
@@ -118,7 +126,7 @@ class TestRecords:
         )  # fmt: skip
 
     def test_a_record_has_what_the_right_has_and_nothing_else(self):
-        record = record_of(self.right(), "EM", DAY)
+        record = build_record(self.right(), "EM", DAY)
         assert {key.field: value for key, value in record.values.items()} == {
             "right": "aurora",
             "kind": "trade-mark",
@@ -135,51 +143,51 @@ class TestRecords:
         }
 
     def test_an_office_without_an_entry_has_no_record(self):
-        assert record_of(self.right(), "RU", DAY) is None
+        assert build_record(self.right(), "RU", DAY) is None
 
     def test_the_calendar_moves_the_status(self):
-        assert record_of(self.right(), "EM", date(2026, 6, 3)).values[STATUS] == "registered"
+        assert build_record(self.right(), "EM", date(2026, 6, 3)).values[STATUS] == "registered"
 
     def test_shares_are_on_record_only_where_there_are_several_owners(self):
         owners = Title((Token(1, 1, "north", Fraction(1, 3)), Token(2, 1, "south", Fraction(2, 3))), issued=2)
-        values = record_of(self.right(owners=owners), "EM", DAY).values
-        assert values[Key("owner")] == "north; south"
-        assert values[Key("owner_shares")] == "1/3; 2/3"
+        values = build_record(self.right(owners=owners), "EM", DAY).values
+        assert values[FieldKey("owner")] == "north; south"
+        assert values[FieldKey("owner_shares")] == "1/3; 2/3"
 
     def test_licences_stand_in_the_register_that_recorded_them(self):
         def licence(number, office):
             return Licence(number, office, "north", "west", ("EM",), number == 1, DAY, None, False, 0)
 
-        record = record_of(self.right(licences=(licence(1, "EM"), licence(2, "RU"))), "EM", DAY)
+        record = build_record(self.right(licences=(licence(1, "EM"), licence(2, "RU"))), "EM", DAY)
         assert {key.licence for key in record.values} == {0, 1}
-        assert record.values[Key("licence_exclusive", 1)] == "yes"
-        assert Key("licence_until", 1) not in record.values
+        assert record.values[FieldKey("licence_exclusive", 1)] == "yes"
+        assert FieldKey("licence_until", 1) not in record.values
 
 
 class TestTheWay:
     def test_what_both_hold_comes_back(self):
-        trip = there_and_back(mark("registered", "words", "owner"), side("EM"), MODEL, side("JP"))
-        assert trip == Trip(equal=3, lost=0, unsaid=0)
+        trip = measure_round_trip(mark("registered", "words", "owner"), side("EM"), MODEL, side("JP"))
+        assert trip == RoundTrip(equal=3, lost=0, unsaid=0)
         assert trip.loss == trip.least == 0
 
     def test_a_field_the_other_cannot_hold_is_lost(self):
-        trip = there_and_back(mark("registered", "words", "opposition_until"), side("EM"), MODEL, side("RU"))
-        assert trip == Trip(2, 1, 0, ("opposition_until",))
+        trip = measure_round_trip(mark("registered", "words", "opposition_until"), side("EM"), MODEL, side("RU"))
+        assert trip == RoundTrip(2, 1, 0, ("opposition_until",))
         assert trip.loss == trip.least == Fraction(1, 3)
 
     def test_a_field_of_which_nobody_says_whether_it_is_held_is_neither_equal_nor_lost(self):
-        trip = there_and_back(mark("registered", "divided_from"), side("EM"), MODEL, side("CN"))
-        assert trip == Trip(1, 0, 1)
+        trip = measure_round_trip(mark("registered", "divided_from"), side("EM"), MODEL, side("CN"))
+        assert trip == RoundTrip(1, 0, 1)
         assert (trip.least, trip.loss) == (0, Fraction(1, 2))
 
     def test_what_the_own_form_cannot_hold_never_left(self):
-        trip = there_and_back(mark("registered", "opposition_until", office="RU"), side("RU"), MODEL, side("EM"))
+        trip = measure_round_trip(mark("registered", "opposition_until", office="RU"), side("RU"), MODEL, side("EM"))
         assert trip.fields == 1
 
     def test_one_word_for_several_states_brings_back_the_first(self):
         home = side("EM")
-        assert there_and_back(mark("published"), home, MODEL).equal == 1
-        assert there_and_back(mark("opposed"), home, MODEL).gone == ("status",)
+        assert measure_round_trip(mark("published"), home, MODEL).equal == 1
+        assert measure_round_trip(mark("opposed"), home, MODEL).gone == ("status",)
         assert from_common(to_common(mark("opposed").values, home, MODEL), home)[STATUS] == "published"
 
     def test_a_surrendered_mark_goes_out_as_ended_and_comes_back_as_refused(self):
@@ -190,50 +198,56 @@ class TestTheWay:
 
     def test_the_code_for_a_word_is_one_that_means_it(self):
         """UKIPO's table calls an opposed application Ended; nobody would say Ended by calling a mark opposed."""
-        assert side("GB").word_codes[Word.ENDED] == "refused"
-        assert side("GB").word_codes[Word.EXPIRED] == "expired"
+        assert side("GB").word_codes[StatusWord.ENDED] == "refused"
+        assert side("GB").word_codes[StatusWord.EXPIRED] == "expired"
 
     def test_a_word_that_the_other_has_no_code_for_is_lost(self):
         home = side("EM")
         only = structs.replace(side("JP"), word_codes={})
-        assert there_and_back(mark("registered"), home, MODEL, only) == Trip(0, 1, 0, ("status",))
+        assert measure_round_trip(mark("registered"), home, MODEL, only) == RoundTrip(0, 1, 0, ("status",))
 
     def test_a_status_whose_word_nobody_knows_is_unsaid(self):
         record = Record("DE", PATENT, {STATUS: "ceased"})
-        assert there_and_back(record, side("DE", PATENT), MODEL, side("FR", PATENT)) == Trip(0, 0, 1)
+        assert measure_round_trip(record, side("DE", PATENT), MODEL, side("FR", PATENT)) == RoundTrip(0, 0, 1)
 
     def test_an_office_that_does_not_keep_the_kind_sends_nothing_back(self):
-        record = Record("DE", PATENT, {STATUS: "in-force", Key("words"): "Engine"})
-        trip = there_and_back(record, side("DE", PATENT), MODEL, side("EM", PATENT))
-        assert trip == Trip(0, 2, 0, ("status", "words"))
+        record = Record("DE", PATENT, {STATUS: "in-force", FieldKey("words"): "Engine"})
+        trip = measure_round_trip(record, side("DE", PATENT), MODEL, side("EM", PATENT))
+        assert trip == RoundTrip(0, 2, 0, ("status", "words"))
 
     def test_a_licence_of_a_sort_that_is_not_recorded_is_lost_and_the_other_sort_is_not(self):
         """JP takes no non-exclusive licences of patents since 2012."""
 
         def licence(exclusive):
-            return Record("FR", PATENT, {Key("licence_licensee", 1): "west", Key("licence_exclusive", 1): exclusive})
+            return Record(
+                "FR", PATENT, {FieldKey("licence_licensee", 1): "west", FieldKey("licence_exclusive", 1): exclusive}
+            )
 
         home = structs.replace(
             side("FR", PATENT), form=structs.replace(side("FR", PATENT).form, places={**side("JP", PATENT).form.places})
         )
-        assert there_and_back(licence("no"), home, MODEL, side("JP", PATENT)).lost == 2
-        assert there_and_back(licence("yes"), home, MODEL, side("JP", PATENT)).equal == 2
+        assert measure_round_trip(licence("no"), home, MODEL, side("JP", PATENT)).lost == 2
+        assert measure_round_trip(licence("yes"), home, MODEL, side("JP", PATENT)).equal == 2
 
     def test_trips_add_up(self):
-        assert together([Trip(2, 1, 0, ("a",)), Trip(1, 1, 3, ("b", "a"))]) == Trip(3, 2, 3, ("a", "b"))
-        assert together([]).loss is None
+        assert sum_round_trips([RoundTrip(2, 1, 0, ("a",)), RoundTrip(1, 1, 3, ("b", "a"))]) == RoundTrip(
+            3, 2, 3, ("a", "b")
+        )
+        assert sum_round_trips([]).loss is None
 
     def test_unsaid_stays_unsaid_in_every_form(self):
-        values = {Key("words"): UNSAID}
-        assert in_form(values, side("EM"))[Key("words")] is UNSAID
+        values = {FieldKey("words"): UNKNOWN_VALUE}
+        assert restrict_to_form(values, side("EM"))[FieldKey("words")] is UNKNOWN_VALUE
 
 
 class TestPlantedFaults:
     @pytest.mark.slow
     def test_a_field_dropped_from_the_common_model_is_lost_in_every_pair(self):
         without = {name: field for name, field in MODEL.items() if name != "words"}
-        for before, after in zip(all_pairs(COMPLETE, MODEL, TABLE), all_pairs(COMPLETE, without, TABLE), strict=True):
-            states = len(specimens(partner(legal(before.sender), MARK, MODEL, TABLE)))
+        for before, after in zip(
+            measure_all_pairs(COMPLETE, MODEL, TABLE), measure_all_pairs(COMPLETE, without, TABLE), strict=True
+        ):
+            states = len(build_specimens(build_partner(legal(before.sender), MARK, MODEL, TABLE)))
             assert "words" not in before.trip.gone
             assert "words" in after.trip.gone
             assert after.trip.lost == before.trip.lost + states
@@ -242,9 +256,9 @@ class TestPlantedFaults:
     def test_a_changed_row_of_the_status_table_changes_what_comes_back(self):
         row = TABLE.offices["GB"]["registration-surrendered"]
         spoilt = replace(TABLE, offices={**TABLE.offices, "EM": {"registration-surrendered": row}})
-        before = there_and_back(mark("expired"), side("EM"), MODEL, side("JP"))
+        before = measure_round_trip(mark("expired"), side("EM"), MODEL, side("JP"))
         assert before.equal == 1
-        assert there_and_back(mark("surrendered"), side("EM", table=spoilt), MODEL).gone == ("status",)
+        assert measure_round_trip(mark("surrendered"), side("EM", table=spoilt), MODEL).gone == ("status",)
         assert to_common(mark("surrendered").values, side("EM", table=spoilt), MODEL)[STATUS] == "Expired"
 
     def test_a_changed_profile_changes_the_loss(self):
@@ -254,12 +268,12 @@ class TestPlantedFaults:
             opposition={**profile.opposition, MARK: replace(profile.opposition[MARK], mode=fact(OppositionMode.NONE))},
         )
         record = mark("registered", "opposition_until", office="GB")
-        assert there_and_back(record, side("GB"), MODEL, side("EM")).lost == 0
-        assert there_and_back(record, side("GB"), MODEL, side("EM", profile=none)).lost == 1
+        assert measure_round_trip(record, side("GB"), MODEL, side("EM")).lost == 0
+        assert measure_round_trip(record, side("GB"), MODEL, side("EM", profile=none)).lost == 1
 
 
 class TestAllPairs:
-    PAIRS = all_pairs(COMPLETE, MODEL, TABLE)
+    PAIRS = measure_all_pairs(COMPLETE, MODEL, TABLE)
 
     def test_there_are_fourteen_times_thirteen(self):
         assert len({(pair.sender, pair.receiver) for pair in self.PAIRS}) == 182
@@ -271,9 +285,9 @@ class TestAllPairs:
             assert pair.trip.fields == pair.trip.equal + pair.trip.lost + pair.trip.unsaid
 
     def test_another_office_in_between_never_brings_more_back(self):
-        partners = [partner(profile, MARK, MODEL, TABLE) for profile in COMPLETE]
+        partners = [build_partner(profile, MARK, MODEL, TABLE) for profile in COMPLETE]
         alone = {
-            one.office: together(there_and_back(record, one.side, MODEL) for record in specimens(one))
+            one.office: sum_round_trips(measure_round_trip(record, one.side, MODEL) for record in build_specimens(one))
             for one in partners
         }
         for pair in self.PAIRS:
@@ -285,17 +299,20 @@ class TestAllPairs:
         """Eight states with 23 fields each. Lost: the opposition period in all eight, and the status in five: one word
         stands for several states, and RU has none that is Pending. Unsaid: two fields at EM, and four more at RU."""
         (pair,) = [pair for pair in self.PAIRS if (pair.sender, pair.receiver) == ("EM", "RU")]
-        assert pair.trip == Trip(123, 13, 48, ("opposition_until", "status"))
+        assert pair.trip == RoundTrip(123, 13, 48, ("opposition_until", "status"))
         assert pair.trip.loss == Fraction(61, 184)
         assert pair.trip.least == Fraction(13, 184)
 
     def test_a_specimen_has_every_field_its_form_has_or_may_have(self):
-        form = form_of(legal("EM"), MARK, MODEL)
-        fields = {key.field for key in specimen(form, State.REGISTERED).values}
-        assert fields == {name for name, place in form.places.items() if place.held is not Held.NO}
+        form = build_office_form(legal("EM"), MARK, MODEL)
+        fields = {key.field for key in build_specimen(form, State.REGISTERED).values}
+        assert fields == {name for name, place in form.places.items() if place.held is not FieldSupport.NO}
         assert len(fields) == 23
 
     def test_specimens_cover_every_state_that_a_right_can_stand_in(self):
-        one = partner(legal("DE"), MARK, MODEL, TABLE)
-        states = {record.values[STATUS] for record in specimens(one)}
-        assert states == {state.value for state in TABLES[MARK][OppositionMode.POST].states()} - {"", "filed"}
+        one = build_partner(legal("DE"), MARK, MODEL, TABLE)
+        states = {record.values[STATUS] for record in build_specimens(one)}
+        assert states == {state.value for state in LIFE_CYCLE_TABLES[MARK][OppositionMode.POST].states()} - {
+            "",
+            "filed",
+        }

@@ -6,14 +6,14 @@ from sample_blocks import batch, chain_of, entry
 
 from ipchain.encoding import decode, encode
 from ipchain.ledger.block import GENESIS, Batch, Block, batch_digest
-from ipchain.ledger.merkle import root
+from ipchain.ledger.merkle import compute_merkle_root
 from ipchain.ledger.transaction import SignedTransaction
 
 
 def test_a_batch_is_named_by_proposer_moment_and_the_root_of_its_entries():
     one = batch(1, 2, 3)
 
-    assert one.entries_root == root([entry(number).body for number in (1, 2, 3)])
+    assert one.entries_root == compute_merkle_root([entry(number).body for number in (1, 2, 3)])
     assert one.digest == batch_digest("EM", 1_000, one.entries_root)
 
 

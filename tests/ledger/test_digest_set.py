@@ -6,14 +6,25 @@ from itertools import pairwise
 
 import pytest
 
-from ipchain.ledger.digest_set import NEWEST, DigestSet
+from ipchain.ledger.digest_set import MAX_UNPACKED_DIGESTS, DigestSet
 
 
 def digest(number):
     return hashlib.sha256(b"%d" % number).digest()
 
 
-@pytest.mark.parametrize("count", [0, 1, NEWEST - 1, NEWEST, NEWEST + 1, 5 * NEWEST, 40 * NEWEST])
+@pytest.mark.parametrize(
+    "count",
+    [
+        0,
+        1,
+        MAX_UNPACKED_DIGESTS - 1,
+        MAX_UNPACKED_DIGESTS,
+        MAX_UNPACKED_DIGESTS + 1,
+        5 * MAX_UNPACKED_DIGESTS,
+        40 * MAX_UNPACKED_DIGESTS,
+    ],
+)
 def test_it_has_what_was_added_and_nothing_else(count):
     digests = DigestSet()
     for number in range(count):
@@ -28,16 +39,16 @@ def test_it_has_what_was_added_and_nothing_else(count):
 def test_what_is_added_again_is_there_once():
     digests = DigestSet()
     for _ in range(3):
-        for number in range(2 * NEWEST):
+        for number in range(2 * MAX_UNPACKED_DIGESTS):
             digests.add(digest(number))
 
-    assert len(digests) == 2 * NEWEST
+    assert len(digests) == 2 * MAX_UNPACKED_DIGESTS
 
 
 def test_bytes_across_the_border_of_two_digests_are_no_digest():
     """All in one bucket, so that what is looked for lies there, but a byte off."""
     digests = DigestSet()
-    zeros = [bytes(28) + number.to_bytes(4, "big") for number in range(NEWEST)]
+    zeros = [bytes(28) + number.to_bytes(4, "big") for number in range(MAX_UNPACKED_DIGESTS)]
     for one in zeros:
         digests.add(one)
 
@@ -50,7 +61,7 @@ def test_a_digest_takes_little_more_than_its_bytes():
     tracemalloc.start()
     try:
         digests = DigestSet()
-        for number in range(20 * NEWEST):
+        for number in range(20 * MAX_UNPACKED_DIGESTS):
             digests.add(digest(number))
         held, _ = tracemalloc.get_traced_memory()
     finally:

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pymerkle import InclusionProof, InmemoryTree, verify_inclusion
 
-from ipchain.ledger.merkle import is_member, membership_path, root
+from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, is_member
 
 # The leaves and the roots after each of them, as in the reference tests of Certificate Transparency (RFC 6962).
 KNOWN_LEAVES = [
@@ -32,7 +32,7 @@ LEAVES = st.lists(st.binary(max_size=40), min_size=1, max_size=70)
 @pytest.mark.parametrize("count", range(9))
 def test_the_root_of_the_first_leaves_is_the_published_one(count):
     """RFC 6962, section 2.1: the empty list, odd and even lists."""
-    assert root(KNOWN_LEAVES[:count]).hex() == KNOWN_ROOTS[count]
+    assert compute_merkle_root(KNOWN_LEAVES[:count]).hex() == KNOWN_ROOTS[count]
 
 
 @pytest.mark.slow
@@ -42,14 +42,14 @@ def test_every_root_is_that_of_an_independent_library(leaves):
     for leaf in leaves:
         tree.append_entry(leaf)
 
-    assert root(leaves) == tree.get_root()
+    assert compute_merkle_root(leaves) == tree.get_root()
 
 
 @pytest.mark.slow
 @given(LEAVES, st.data())
 def test_every_leaf_has_a_path_that_proves_it_here_and_in_an_independent_library(leaves, data):
     index = data.draw(st.integers(0, len(leaves) - 1))
-    path, head = membership_path(leaves, index), root(leaves)
+    path, head = compute_audit_path(leaves, index), compute_merkle_root(leaves)
     tree = InmemoryTree(algorithm="sha256")
     for leaf in leaves:
         tree.append_entry(leaf)
@@ -65,7 +65,12 @@ def test_every_leaf_has_a_path_that_proves_it_here_and_in_an_independent_library
 @given(LEAVES, st.data())
 def test_no_single_alteration_of_a_proof_passes(leaves, data):
     index = data.draw(st.integers(0, len(leaves) - 1))
-    leaf, count, path, head = leaves[index], len(leaves), list(membership_path(leaves, index)), root(leaves)
+    leaf, count, path, head = (
+        leaves[index],
+        len(leaves),
+        list(compute_audit_path(leaves, index)),
+        compute_merkle_root(leaves),
+    )
     assert is_member(leaf, index, count, path, head)
     what = data.draw(
         st.sampled_from(["leaf", "index", "path bit", "path shorter", "path longer", "path order", "head"])
@@ -90,7 +95,9 @@ def test_no_single_alteration_of_a_proof_passes(leaves, data):
         case "head":
             head = data.draw(st.binary(min_size=32, max_size=32))
     changed = (leaf, index, count, tuple(path), head) != before
-    same_leaf_elsewhere = 0 <= index < count and leaves[index] == leaf and tuple(path) == membership_path(leaves, index)
+    same_leaf_elsewhere = (
+        0 <= index < count and leaves[index] == leaf and tuple(path) == compute_audit_path(leaves, index)
+    )
 
     assert is_member(leaf, index, count, path, head) == (not changed or (same_leaf_elsewhere and head == before[4]))
 
@@ -99,17 +106,17 @@ def test_no_single_alteration_of_a_proof_passes(leaves, data):
 def test_a_place_outside_the_list_proves_nothing(index, count):
     leaves = [b"a", b"b", b"c"]
 
-    assert not is_member(b"a", index, count, membership_path(leaves, 0), root(leaves))
+    assert not is_member(b"a", index, count, compute_audit_path(leaves, 0), compute_merkle_root(leaves))
 
 
 def test_a_node_does_not_pass_for_a_leaf():
     """RFC 6962, section 2.1: different prefixes, or the children of a node could be sold as one entry."""
     leaves = [b"a", b"b", b"c", b"d"]
-    inner = b"".join((membership_path(leaves, 1)[0], membership_path(leaves, 0)[0]))
+    inner = b"".join((compute_audit_path(leaves, 1)[0], compute_audit_path(leaves, 0)[0]))
 
-    assert not is_member(inner, 0, 2, (membership_path(leaves, 0)[1],), root(leaves))
+    assert not is_member(inner, 0, 2, (compute_audit_path(leaves, 0)[1],), compute_merkle_root(leaves))
 
 
 def test_doubling_the_last_leaf_gives_another_root():
     """Trees that pair an odd leaf with itself give two lists the same root."""
-    assert root([b"a", b"b", b"c"]) != root([b"a", b"b", b"c", b"c"])
+    assert compute_merkle_root([b"a", b"b", b"c"]) != compute_merkle_root([b"a", b"b", b"c", b"c"])

@@ -4,9 +4,9 @@ from collections import Counter, defaultdict
 from pathlib import Path
 
 from ipchain.experiment.runner import run
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.office.new_day import NEW_DAY
-from ipchain.rights.confidential_action import confidential_action_in
+from ipchain.rights.confidential_action import decode_confidential_action
 from ipchain.trace import (
     NEVER,
     EntryExecuted,
@@ -51,7 +51,7 @@ def committed(trace):
             blocks[event.height].add(event.body)
     contents = []
     for bodies in blocks.values():
-        entries = list(map(transaction_of, bodies))
+        entries = list(map(decode_transaction, bodies))
         first_day = min(entry.legal_date for entry in entries)
         contents += [entry for entry in entries if entry.kind != NEW_DAY or entry.legal_date == first_day]
     return {(one.office, one.reference, one.legal_date, one.kind, _asked(one.kind, one.payload)) for one in contents}
@@ -64,7 +64,7 @@ def _asked(kind, payload):
     """
     if kind == "revoke-key":
         return b""
-    enclosing = confidential_action_in(payload)
+    enclosing = decode_confidential_action(payload)
     return payload if enclosing is None else (enclosing.action, enclosing.contents.readers)
 
 

@@ -7,7 +7,7 @@ from tools import require
 from wire_harness import INSTANCE, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
-from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, endpoint_of
+from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, build_endpoint
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.broker.program import Make
@@ -80,7 +80,7 @@ def test_a_proxy_refuses_the_certificate_of_another_office(tmp_path):
         return True
 
     async def scene(broker):
-        proxy = BrokerProxy("AU", endpoint_of(broker, "AU"), Crossing())
+        proxy = BrokerProxy("AU", build_endpoint(broker, "AU"), Crossing())
         port = await proxy.open()
         try:
             shown = (broker.tls_for("AU"), broker.tls_for("US"), None)
@@ -96,7 +96,7 @@ def test_a_shut_proxy_refuses_connections_and_reopens_on_the_same_port(broker):
     async def scene():
         proxy = BrokerProxy("AU", BrokerEndpoint(broker.host, broker.port), Crossing())
         port = await proxy.open()
-        proxy.shut()
+        proxy.disconnect_all()
         with pytest.raises(ConnectionRefusedError):
             await asyncio.open_connection(LOOPBACK, port)
         assert await proxy.open() == port

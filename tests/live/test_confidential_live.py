@@ -9,7 +9,7 @@ from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.in_process.world import InProcessWorld
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import replay
-from ipchain.rights.confidential_action import confidential_contents_of
+from ipchain.rights.confidential_action import find_confidential_contents
 from ipchain.scenario.loader import load
 from ipchain.trace import ContentsTried, StepDecided
 
@@ -39,7 +39,7 @@ def test_only_the_named_offices_read_and_the_others_confirm(played):
 def test_the_ledger_has_a_sealed_key_for_each_reader(played):
     world, _ = played
     entries = [entry for block in world.ledgers()["DE"] for entry in block.batch.entries]
-    contents = [letter.contents for entry in entries if (letter := confidential_contents_of(entry))]
+    contents = [letter.contents for entry in entries if (letter := find_confidential_contents(entry))]
 
     assert [type(one) for one in contents] == [Contents, Contents]
     assert [len(key) for one in contents for _, key in one.keys] == [80, 80, 80]

@@ -10,7 +10,12 @@ from host_harness import no_time
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.live.in_process.links import Links
 from ipchain.live.in_process.world import InProcessWorld
 from ipchain.names import MILLISECOND, SECOND
@@ -36,17 +41,17 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "simulation"))
 from durable_first import DurableFirst
 
 BOTH = pytest.mark.parametrize("settings", [RaftSettings(), PbftSettings()], ids=["raft", "pbft"])
-X = office_codes(4)
+X = generate_office_codes(4)
 
 
 def scenario(settings=None, *, seconds=25, rate=1, faults=(), delay_ms=50, disk_us=2_000):
-    return generated_scenario(
+    return generate_scenario(
         settings or RaftSettings(),
         X,
-        uniform_network(delay_ms * MILLISECOND, jitter_us=delay_ms * MILLISECOND // 10, disk_us=disk_us),
+        build_uniform_network(delay_ms * MILLISECOND, jitter_us=delay_ms * MILLISECOND // 10, disk_us=disk_us),
         seed=1,
         duration_us=seconds * SECOND,
-        load=(filings(Fraction(rate), X, 0, (seconds - 10) * SECOND),),
+        load=(build_filing_load(Fraction(rate), X, 0, (seconds - 10) * SECOND),),
         faults=faults,
     )
 
@@ -124,7 +129,7 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(settings, monkey
 
         return watched
 
-    monkeypatch.setattr(host, "give", watch_give(host.give))
+    monkeypatch.setattr(host, "deliver_input", watch_give(host.deliver_input))
     monkeypatch.setattr(Links, "broadcast", watch_port(Links.broadcast))
     monkeypatch.setattr(Links, "send", watch_port(Links.send))
     world.run()

@@ -8,15 +8,15 @@ from wire_harness import INSTANCE, OFFICES, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
 from ipchain.live.processes.link_emulator import BROKER_TIMEOUT_US, LinkEmulator
-from ipchain.node.wire.kinds import kinds_of
+from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.node.wire.sealing import Sealer
 from ipchain.random_streams import RandomStream
-from ipchain.scenario_driver.network import DirectedLink, Network, out_of_whole
+from ipchain.scenario_driver.network import DirectedLink, Network, scale_probability
 from ipchain.trace import NEVER, Lost, Sent
 
 AU, EM, QM, US = OFFICES
 MS = 1000
-WHOLE = out_of_whole(1)
+WHOLE = scale_probability(1)
 
 
 class Endpoint:
@@ -41,7 +41,7 @@ class Fixture:
         self.emulator = LinkEmulator(
             OFFICES,
             Network(OFFICES, links, "normal", RandomStream(1, "network")),
-            {kind.code: kind.message.__name__ for kind in kinds_of("raft")},
+            {kind.code: kind.message.__name__ for kind in list_message_kinds("raft")},
             lambda: self.moment,
             at=lambda moment, work: heappush(self.planned, (moment, len(self.events), id(work), work)),
             record=lambda now, event: self.events.append((now, event)),
@@ -168,7 +168,7 @@ def test_a_probe_of_the_broker_reaches_no_peer(to):
 
 
 def test_nothing_is_remembered_of_messages_that_have_arrived():
-    fixture = Fixture(loss=out_of_whole(1) // 2)
+    fixture = Fixture(loss=scale_probability(1) // 2)
     for _ in range(50):
         fixture.say(EM)
         fixture.until(fixture.moment + 31 * MS)

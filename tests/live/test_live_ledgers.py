@@ -15,7 +15,7 @@ import msgspec
 import pytest
 from conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_ledgers, findings
 
-from ipchain.checkers.judge import judged_in_time
+from ipchain.checkers.judge import discount_late_verdicts
 from ipchain.checkers.verdict import Finding
 from ipchain.ecosystem.relayer import Relayer
 from ipchain.errors import UsageError
@@ -25,7 +25,7 @@ from ipchain.live.processes.ecosystem import ProcessEcosystem
 from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
 from ipchain.names import SECOND
 from ipchain.office.new_day import NEW_DAY
-from ipchain.scenario.loader import cells_of, load, parse
+from ipchain.scenario.loader import load, load_all_cells, parse
 from ipchain.scenario_driver.host import StopRun
 from ipchain.trace import (
     EntryExecuted,
@@ -88,10 +88,10 @@ def test_the_comparison_with_a_simulation_notices_relayers_that_do_nothing(monke
 @pytest.mark.slow
 @pytest.mark.parametrize(("proof", "one_title"), [("members", "HOLDS"), ("hash-lock", "NOT TESTED")])
 def test_a_late_run_judges_only_what_a_link_promises_at_any_timing(proof, one_title):
-    cells = cells_of(load("title-in-transit", overrides=("duration=8 min",)))
+    cells = load_all_cells(load("title-in-transit", overrides=("duration=8 min",)))
     scenario = next(one for one in cells if dict(one.cell) == {"links": proof, "faults": "receiver"})
 
-    verdicts = judged_in_time(scenario, run(scenario, measured=False).verdicts, Lateness(SECOND, 0, 1))
+    verdicts = discount_late_verdicts(scenario, run(scenario, measured=False).verdicts, Lateness(SECOND, 0, 1))
 
     found = findings(SimpleNamespace(verdicts=verdicts))
     assert found.get("never-two-never-none", found.get("one-title")) == one_title
@@ -99,7 +99,7 @@ def test_a_late_run_judges_only_what_a_link_promises_at_any_timing(proof, one_ti
 
 
 def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkeypatch):
-    monkeypatch.setattr(transports, "MOST_PROCESSES", 12)
+    monkeypatch.setattr(transports, "MAX_PROCESSES", 12)
 
     with pytest.raises(UsageError, match="10 processes for offices and 3 for relayers, and a run may have 12"):
         run(THREE_LEDGERS, transport="mqtt")

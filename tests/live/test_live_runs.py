@@ -8,11 +8,16 @@ from conformance import both, committed, differences, findings
 
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, MINUTE, SECOND
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load
 from ipchain.trace import lateness
 
@@ -75,7 +80,7 @@ def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):
     assert live.ended_at_us < live.scenario.duration_us // 2
     assert live.finding is Finding.NOT_TESTED
     assert told[-1] > lateness.BEYOND_REPAIR_US
-    assert b"could not keep up" in page(collect_run_data(live), "en")
+    assert b"could not keep up" in render_run_page(collect_run_data(live), "en")
 
 
 @pytest.mark.slow
@@ -89,14 +94,14 @@ def test_a_live_run_promises_no_digest():
 @pytest.mark.slow
 def test_a_run_that_waits_for_its_time_finds_the_same_as_one_that_does_not():
     """Ten times as fast as real: two seconds and a half."""
-    offices = office_codes(3)
-    scenario = generated_scenario(
+    offices = generate_office_codes(3)
+    scenario = generate_scenario(
         RaftSettings(),
         offices,
-        uniform_network(150 * MILLISECOND, disk_us=2_000),
+        build_uniform_network(150 * MILLISECOND, disk_us=2_000),
         seed=1,
         duration_us=25 * SECOND,
-        load=(filings(Fraction(1), offices, 0, 10 * SECOND),),
+        load=(build_filing_load(Fraction(1), offices, 0, 10 * SECOND),),
     )
     waited = run(scenario, transport="memory", speed=Fraction(10))
 

@@ -11,10 +11,10 @@ from functools import partial
 import pytest
 
 from ipchain.live.processes.world import ProcessWorld
-from ipchain.recovery.replayed_events import replayed_events
+from ipchain.recovery.replayed_events import replay_block_events
 from ipchain.scenario.loader import parse
 from ipchain.scenario_driver.host import StopRun
-from ipchain.scenario_driver.office_setup import office_configs, signers_and_verifier
+from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import (
     NEVER,
@@ -151,12 +151,12 @@ def test_the_trace_stands_in_the_order_of_its_moments(played):
 
 @pytest.mark.slow
 def test_events_rebuilt_from_the_store_equal_the_reported_ones(scenario, played):
-    signers, verifier = signers_and_verifier(scenario, "ed25519")
-    desk = office_configs(scenario, signers, verifier, None)["AU"]
+    signers, verifier = build_signers_and_verifier(scenario, "ed25519")
+    desk = build_office_configs(scenario, signers, verifier, None)["AU"]
     told = [event for event in events(played, (BlockCommitted, EntryExecuted)) if event.office == "AU"]
-    assert list(replayed_events(desk, played.ledgers()["AU"], 0)) == told
+    assert list(replay_block_events(desk, played.ledgers()["AU"], 0)) == told
     last = told[-1].height
-    assert list(replayed_events(desk, played.ledgers()["AU"], last)) == [
+    assert list(replay_block_events(desk, played.ledgers()["AU"], last)) == [
         event for event in told if event.height == last
     ]
 

@@ -70,12 +70,12 @@ def calls():
 
     def bca(values):
         """Levels and acceleration that scipy takes from the resamples of `ipchain.metrics.bootstrap`."""
-        from ipchain.metrics.bootstrap import MEAN, resampled
-        from ipchain.metrics.statistics import scaled
+        from ipchain.metrics.bootstrap import MEAN, score_resamples
+        from ipchain.metrics.statistics import scale_to_integers
         from ipchain.random_streams import RandomStream
 
-        whole, _ = scaled(values)
-        totals = resampled(whole, RandomStream(1, "oracle"), MEAN, RESAMPLES)
+        whole, _ = scale_to_integers(values)
+        totals = score_resamples(whole, RandomStream(1, "oracle"), MEAN, RESAMPLES)
         made, sample = np.array(totals, dtype=float), (np.array(whole, dtype=float),)
         low, high, pace = stats._resampling._bca_interval(sample, np.sum, -1, 0.025, made, None, np)
         return float(low), float(high), float(np.ravel(pace)[0])

@@ -6,9 +6,9 @@ import pytest
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.metrics.concentration import blocks_proposed, held, time_led_us
+from ipchain.metrics.concentration import count_blocks_proposed, measure_share_concentration, sum_time_led_us
 from ipchain.metrics.leadership import Leadership
-from ipchain.metrics.weak_points import fewest_by_protocol
+from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.trace import BlockCommitted, LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped
 
 
@@ -20,7 +20,7 @@ def crash():
 @pytest.mark.slow
 def test_blocks_of_a_run_are_counted_once_for_the_office_that_proposed_them(crash):
     offices = [office.code for office in crash.scenario.offices]
-    amounts = dict(blocks_proposed(offices, crash.trace))
+    amounts = dict(count_blocks_proposed(offices, crash.trace))
     heights = {}
     for _, event in crash.trace:
         if isinstance(event, BlockCommitted) and event.entries:
@@ -31,7 +31,7 @@ def test_blocks_of_a_run_are_counted_once_for_the_office_that_proposed_them(cras
 
 def test_the_time_led_is_cut_by_a_crash_and_shared_by_no_two(crash):
     offices = [office.code for office in crash.scenario.offices]
-    led = dict(time_led_us(offices, RunFacts(crash).leadership, crash.ended_at_us))
+    led = dict(sum_time_led_us(offices, RunFacts(crash).leadership, crash.ended_at_us))
     assert sum(led.values()) <= crash.ended_at_us
     assert sum(amount > 0 for amount in led.values()) >= 2
 
@@ -47,17 +47,19 @@ def test_a_paused_leader_does_not_lead_meanwhile():
     leadership = Leadership()
     for record in events:
         leadership.observe(*record)
-    assert dict(time_led_us(["AU", "EM", "RU"], leadership, 100)) == {"AU": 0, "EM": 30, "RU": 30}
+    assert dict(sum_time_led_us(["AU", "EM", "RU"], leadership, 100)) == {"AU": 0, "EM": 30, "RU": 30}
 
 
 def test_the_measures_are_those_of_the_known_vectors():
     """Test vectors of the governance research: amounts 50, 20, 10, 10, 5, 5."""
-    found = held([(code, amount) for code, amount in zip("ABCDEF", (50, 20, 10, 10, 5, 5), strict=True)])
+    found = measure_share_concentration(
+        [(code, amount) for code, amount in zip("ABCDEF", (50, 20, 10, 10, 5, 5), strict=True)]
+    )
     assert (found.nakamoto_half, found.nakamoto_third) == (2, 1)
     assert (found.gini, found.hhi) == (Fraction(9, 20), 3150)
     assert round(found.entropy_bits, 5) == 2.06096
     assert round(float(found.effective_number), 5) == 3.1746
-    assert held([("A", 0), ("B", 0)]) is None
+    assert measure_share_concentration([("A", 0), ("B", 0)]) is None
 
 
 @pytest.mark.parametrize(
@@ -65,11 +67,11 @@ def test_the_measures_are_those_of_the_known_vectors():
     [("raft", 3, 2, 1), ("raft", 5, 3, 1), ("pbft", 4, 2, 2), ("pbft", 7, 3, 3), ("pbft", 10, 4, 4), ("pbft", 6, 3, 2)],
 )
 def test_the_fewest_to_halt_and_to_rewrite_follow_from_the_quorum(model, members, halt, rewrite):
-    found = fewest_by_protocol(model, (1,) * members)
+    found = compute_minimum_counts(model, (1,) * members)
     assert (found.halt, found.rewrite) == (halt, rewrite)
 
 
 def test_where_votes_have_weight_a_heavy_office_is_worth_several():
     """Tendermint with 5 + 1 + 1 + 1 + 1: a quorum is 7 of 9."""
-    found = fewest_by_protocol("tendermint", (1, 1, 5, 1, 1))
+    found = compute_minimum_counts("tendermint", (1, 1, 5, 1, 1))
     assert (found.quorum, found.halt, found.rewrite) == (3, 1, 1)

@@ -17,11 +17,11 @@ from ipchain.interop.layers import (
     READ_OTHERWISE,
     Layer,
 )
-from ipchain.metrics.crossings import crossings, deliveries
-from ipchain.metrics.deadlines import Claim, Sort, survival
+from ipchain.metrics.crossings import count_deliveries, crossings
+from ipchain.metrics.deadlines import Claim, ClaimKind, count_survival
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.legal_calendar import LegalCalendar, legal_calendar
-from ipchain.metrics.replayed_registers import replay
+from ipchain.metrics.legal_calendar import LegalCalendar, build_legal_calendar
+from ipchain.metrics.replayed_registers import prepare_replay
 from ipchain.names import DAY, SECOND
 from ipchain.report.data.interop import gather_interop
 from ipchain.scenario.data.standards import load_standards
@@ -206,15 +206,15 @@ class TestCertificates:
 class TestDeliveries:
     def test_lost_and_unsound_messages_do_not_pass(self):
         result = played(MARK)
-        sound = deliveries(result.trace.records)
+        sound = count_deliveries(result.trace.records)
         assert sound.rate == 1
         spoilt = [*result.trace.records, (1, Rejected("EM", "GB", "RequestVote", "malformed-entries"))]
-        assert deliveries(spoilt).refused == 1
+        assert count_deliveries(spoilt).refused == 1
         late = [*result.trace.records, (1, Rejected("EM", "GB", "RequestVote", "stale-term"))]
-        assert deliveries(late).rate == 1
+        assert count_deliveries(late).rate == 1
 
     def test_a_run_that_kept_no_messages_has_no_figure(self):
-        assert deliveries([]).rate is None
+        assert count_deliveries([]).rate is None
 
 
 class TestDeadlines:
@@ -231,13 +231,13 @@ class TestDeadlines:
 
     def test_a_priority_claimed_on_the_last_day_is_in_time(self):
         (claim,) = measured(self.EARLIER + self.JUMP + self.CLAIM).claims
-        assert claim == Claim(Sort.PRIORITY, "EM", "mark", date(2026, 7, 15), date(2026, 7, 15), date(2026, 7, 15))
-        assert survival([claim]).share == 1
+        assert claim == Claim(ClaimKind.PRIORITY, "EM", "mark", date(2026, 7, 15), date(2026, 7, 15), date(2026, 7, 15))
+        assert count_survival([claim]).share == 1
 
     def test_a_priority_claimed_a_day_later_is_late_without_any_delay(self):
         steps = self.EARLIER + self.JUMP.replace("6 months", "6 months 1 day") + self.CLAIM
-        assert self.claims(steps) == [(Sort.PRIORITY, False, False)]
-        assert survival(measured(steps).claims).share is None
+        assert self.claims(steps) == [(ClaimKind.PRIORITY, False, False)]
+        assert count_survival(measured(steps).claims).share is None
 
     @pytest.mark.slow
     def test_a_claim_that_was_in_time_when_due_and_late_when_final_does_not_survive(self):
@@ -249,10 +249,10 @@ class TestDeadlines:
             + "  - {id: night, at: 60 s, jump: 1 day}\n"
         )
         faults = "faults:\n  - {id: cut, at: 20 s, for: 70 s, partition: [[GB, AU], [EM]]}\n"
-        assert self.claims(steps, faults=faults, duration="3 min") == [(Sort.PRIORITY, True, True)], "by receipt"
+        assert self.claims(steps, faults=faults, duration="3 min") == [(ClaimKind.PRIORITY, True, True)], "by receipt"
         found = measured(steps, faults=f"{faults}dated_by: order\n", duration="3 min")
         assert [(one.in_time_without_delay, one.in_time) for one in found.claims] == [(True, False)]
-        assert survival(found.claims).share == 0
+        assert count_survival(found.claims).share == 0
         assert measured(steps, duration="3 min").claims[0].in_time, "without the cut it is in time"
 
     @pytest.mark.slow
@@ -266,16 +266,16 @@ class TestDeadlines:
         night = "  - {id: night, at: 60 s, jump: 1 day}\n"
         assert self.claims(steps, faults=faults, duration="3 min") == [], "its limit still lies ahead"
         assert self.claims(steps + night, faults=faults, duration="3 min") == [], "its receipt would still count"
-        lost = [(Sort.PRIORITY, True, False)]
+        lost = [(ClaimKind.PRIORITY, True, False)]
         assert self.claims(steps + night.replace("1 day", "15 days"), faults=faults, duration="3 min") == lost
         assert self.claims(steps + night, faults=f"{faults}dated_by: order\n", duration="3 min") == lost
 
     def test_an_opposition_has_the_offices_window(self):
         (claim,) = measured(MARK + TestCertificates.OPPOSE).claims
-        assert (claim.sort, claim.last, claim.in_time) == (Sort.OPPOSITION, date(2026, 4, 15), True)
+        assert (claim.sort, claim.last, claim.in_time) == (ClaimKind.OPPOSITION, date(2026, 4, 15), True)
 
     def test_an_opposition_after_the_window_is_a_claim_that_came_too_late(self):
-        assert self.claims(MARK + self.JUMP + TestCertificates.OPPOSE) == [(Sort.OPPOSITION, False, False)]
+        assert self.claims(MARK + self.JUMP + TestCertificates.OPPOSE) == [(ClaimKind.OPPOSITION, False, False)]
 
     def test_an_act_refused_for_another_reason_is_no_claim(self):
         own = TestCertificates.OPPOSE.replace("by: borealis", "by: aurora")
@@ -285,13 +285,13 @@ class TestDeadlines:
     def test_a_renewal_has_until_the_end_of_the_grace(self, years, in_time):
         steps = MARK + f"  - {{id: later, jump: {years}}}\n  - {{id: renew, renew: {{right: mark, at_office: EM}}}}\n"
         (claim,) = measured(steps).claims
-        assert (claim.sort, claim.last, claim.in_time) == (Sort.RENEWAL, date(2036, 7, 15), in_time)
+        assert (claim.sort, claim.last, claim.in_time) == (ClaimKind.RENEWAL, date(2036, 7, 15), in_time)
 
     def test_a_refusal_has_the_madrid_months(self):
         patent = MARK.replace("trade-mark", "patent").replace(", nice_classes: [9]", "").replace("EM", "GB")
         extend = "  - {id: widen, extend: {right: mark, at_office: GB, to: [EM], route: direct}}\n"
         (claim,) = measured(patent + extend).claims
-        assert (claim.sort, claim.office, claim.last) == (Sort.REFUSAL, "EM", date(2027, 7, 15))
+        assert (claim.sort, claim.office, claim.last) == (ClaimKind.REFUSAL, "EM", date(2027, 7, 15))
 
 
 class TestTheLegalCalendar:
@@ -304,7 +304,7 @@ class TestTheLegalCalendar:
         ]
 
     def test_a_jump_moves_it_from_its_moment_on(self):
-        calendar = legal_calendar(date(2026, 1, 1), [(5 * SECOND, CalendarJumped("x", "2026-07-01"))])
+        calendar = build_legal_calendar(date(2026, 1, 1), [(5 * SECOND, CalendarJumped("x", "2026-07-01"))])
         assert calendar.on(5 * SECOND - 1) == date(2026, 1, 1)
         assert calendar.on(5 * SECOND) == date(2026, 7, 1)
         assert calendar.on(DAY) == date(2026, 7, 2)
@@ -323,7 +323,7 @@ class TestReplayAndLosses:
     def test_the_registers_made_again_show_what_the_offices_showed(self):
         result = played(self.STEPS)
         profiles = {office.code: office.legal for office in result.scenario.offices}
-        again = replay(result.trace.records, profiles, result.scenario.calendar)
+        again = prepare_replay(result.trace.records, profiles, result.scenario.calendar)
         for _ in again:
             pass
         shown = [event for _, event in result.trace.records if type(event) is RegisterShown]

@@ -6,10 +6,10 @@ import pytest
 
 from ipchain.experiment.runner import run
 from ipchain.metrics.metric import Folds
-from ipchain.metrics.table import measure
-from ipchain.metrics.usage import metered
+from ipchain.metrics.table import measure_run
+from ipchain.metrics.usage import attach_meters
 from ipchain.scenario.loader import parse
-from ipchain.trace.packed_messages import in_memory, pack
+from ipchain.trace.packed_messages import pack, store_in_memory
 
 DELAY_US = 10_000
 TEXT = """\
@@ -51,8 +51,8 @@ def test_pbft_sends_the_messages_of_its_paper_for_each_decision():
 def test_packed_messages_give_the_same_figures():
     result, _ = played("raft")
     records = list(result.trace)
-    parts = [one for first in range(0, len(records), 50) for one in pack(records[first : first + 50], in_memory)]
-    assert measure(result.scenario, parts, metered(Folds(), result.trace)) == result.measurements
+    parts = [one for first in range(0, len(records), 50) for one in pack(records[first : first + 50], store_in_memory)]
+    assert measure_run(result.scenario, parts, attach_meters(Folds(), result.trace)) == result.measurements
 
 
 def test_a_wrong_clock_gives_no_times_and_a_stopped_office_no_last_commit():

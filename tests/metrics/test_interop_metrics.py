@@ -14,7 +14,7 @@ from ipchain.errors import UsageError
 from ipchain.experiment.runner import run
 from ipchain.metrics import interop_metrics, interoperability
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.figure_columns import new_ones_last
+from ipchain.report.figure_columns import sort_metric_columns
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Limit
@@ -219,7 +219,7 @@ def count_calls(monkeypatch, *names):
     return calls
 
 
-COSTLY = ("all_pairs", "crossings", "divergence", "losses", "replay", "staleness")
+COSTLY = ("measure_all_pairs", "crossings", "measure_divergence", "losses", "prepare_replay", "measure_staleness")
 
 
 @pytest.mark.slow
@@ -317,4 +317,9 @@ def test_a_comparison_refuses_a_statistic_that_the_metric_lacks():
 
 def test_the_new_columns_of_a_comparison_follow_the_released_ones():
     columns = ["crossed.total", "losing_share.max", "motions_adopted.mean", "throughput.mean"]
-    assert new_ones_last(columns) == ["throughput.mean", "losing_share.max", "crossed.total", "motions_adopted.mean"]
+    assert sort_metric_columns(columns) == [
+        "throughput.mean",
+        "losing_share.max",
+        "crossed.total",
+        "motions_adopted.mean",
+    ]

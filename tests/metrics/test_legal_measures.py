@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 from ipchain.encoding import encode
 from ipchain.ledger.transaction import Transaction
 from ipchain.metrics.deals import Deals
-from ipchain.metrics.legal_effect import legal_effects
-from ipchain.metrics.licence_conflicts import licence_conflicts
-from ipchain.metrics.priority import priority_claims, survivors
+from ipchain.metrics.legal_effect import collect_legal_effects
+from ipchain.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.metrics.priority import count_surviving_claims, list_priority_claims
 from ipchain.rights.actions import License, Register, encode_action
 from ipchain.trace import DealAnnounced, EffectShown, EntryExecuted, Requested, StepDecided
 
@@ -34,7 +34,7 @@ def entry(action, *, on, office="CH", signer="CH", height=1, reference="r", outc
 
 class TestCoverageAndGap:
     def test_unknown_is_addressed_and_no_effect(self):
-        found = legal_effects(
+        found = collect_legal_effects(
             [(9, effect("EM", "yes", since="2026-02-09")), (9, effect("MT", "unknown")), (9, effect("RU", "no"))]
         )
         coverage = found.coverage("act")
@@ -55,14 +55,14 @@ class TestCoverageAndGap:
             (8, executed),
             (9, effect("EM", "yes", since="2026-02-09")),
         ]
-        (one,) = legal_effects(records).of("act")
+        (one,) = collect_legal_effects(records).of("act")
         assert (one.gap_days, one.held_after_us) == (30, 5)
 
     @pytest.mark.slow
     @given(st.lists(st.sampled_from(["yes", "no", "unknown"]), min_size=1, max_size=20))
     def test_the_share_is_that_of_the_answers(self, answers):
         records = [(0, effect(f"Q{place}", answer, since="2026-02-09")) for place, answer in enumerate(answers)]
-        assert legal_effects(records).coverage("act").share == Fraction(answers.count("yes"), len(answers))
+        assert collect_legal_effects(records).coverage("act").share == Fraction(answers.count("yes"), len(answers))
 
 
 class TestDeals:
@@ -101,7 +101,7 @@ def conflicts(*asked):
         outcome = "refused" if why else "final"
         on = date(2026, 1, day)
         records.append((day, entry(made, on=on, height=day, reference=name, outcome=outcome, reason=why)))
-    return licence_conflicts(records)
+    return find_licence_conflicts(records)
 
 
 class TestLicenceConflicts:
@@ -142,7 +142,7 @@ def filing(right, earlier="", kind="trade-mark"):
 class TestPriority:
     def claims(self, asked, taken_on, *, outcome="final", kind="trade-mark"):
         late = "" if outcome == "final" else "priority-too-late"
-        return priority_claims(
+        return list_priority_claims(
             [
                 (1, entry(filing("first", kind=kind), on=date(2026, 1, 12), height=1)),
                 (2, entry(filing("other"), on=taken_on, height=2, reference="other")),
@@ -172,11 +172,11 @@ class TestPriority:
     def test_one_handed_in_in_time_and_ordered_too_late_was_lost_to_the_order(self):
         (claim,) = self.claims(date(2026, 7, 10), date(2026, 7, 14), outcome="refused")
         assert (claim.was_in_time, claim.taken, claim.margin_days) == (True, False, -2)
-        assert survivors([claim]) == (0, 1)
+        assert count_surviving_claims([claim]) == (0, 1)
 
     def test_one_handed_in_too_late_is_none_that_could_survive(self):
         (claim,) = self.claims(date(2026, 7, 14), date(2026, 2, 1), outcome="refused")
-        assert survivors([claim]) == (0, 0)
+        assert count_surviving_claims([claim]) == (0, 0)
 
     def test_a_filing_without_a_claim_is_none(self):
-        assert priority_claims([(1, entry(filing("first"), on=date(2026, 1, 12)))]) == ()
+        assert list_priority_claims([(1, entry(filing("first"), on=date(2026, 1, 12)))]) == ()

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from ipchain.metrics.table import measure
+from ipchain.metrics.table import measure_run
 from ipchain.names import SECOND
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.trace import (
@@ -55,7 +55,7 @@ def measured(warm_up_us=0, records=RECORDS):
     scenario = SimpleNamespace(
         witness=None, more_frame_bytes=0, plugins=(), warm_up_us=warm_up_us, whole=SimpleNamespace(links=())
     )
-    return {one.name: one for one in measure(scenario, records)}
+    return {one.name: one for one in measure_run(scenario, records)}
 
 
 def test_every_metric_is_measured_in_the_order_of_the_list():

@@ -3,8 +3,8 @@
 import pytest
 
 from ipchain.metrics import packets, table
-from ipchain.scenario.sections.metric_words import ANY_METRIC, LINK_METRICS, METRICS, REGISTRY_METRICS, STATS
-from ipchain.sentences.catalogue import section
+from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, METRICS, REGISTRY_METRICS, STATS
+from ipchain.sentences.catalogue import load_section
 
 
 def test_every_metric_has_a_rule_and_every_rule_a_metric():
@@ -14,14 +14,14 @@ def test_every_metric_has_a_rule_and_every_rule_a_metric():
 
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_every_metric_has_its_sentences(language):
-    assert set(section(language, "metrics")) == set(ANY_METRIC)
-    assert set(section(language, "word-figure")) == set(ANY_METRIC)
-    assert set(METRICS) - set(section(language, "measured")) == set()
-    bounded = {f"metric-{name}" for name, metric in ANY_METRIC.items() if not metric.unavailable}
-    assert {key for key in section(language, "required") if key.startswith("metric-")} == bounded
+    assert set(load_section(language, "metrics")) == set(ALL_METRICS)
+    assert set(load_section(language, "word-figure")) == set(ALL_METRICS)
+    assert set(METRICS) - set(load_section(language, "measured")) == set()
+    bounded = {f"metric-{name}" for name, metric in ALL_METRICS.items() if not metric.unavailable}
+    assert {key for key in load_section(language, "required") if key.startswith("metric-")} == bounded
 
 
 def test_the_statistics_of_every_metric_are_known():
-    for metric in ANY_METRIC.values():
+    for metric in ALL_METRICS.values():
         assert set(metric.stats) <= set(STATS), metric.name
         assert len(metric.stats) == 1 or not metric.is_one_figure, metric.name

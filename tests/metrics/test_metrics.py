@@ -7,9 +7,17 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import ipchain
-from ipchain.metrics.entries import Entries, longest_lag_us
-from ipchain.metrics.metric import Sample, SampleFilter, chosen, length, of_samples, overlap, statistic
-from ipchain.metrics.table import gauge as gauge_named
+from ipchain.metrics.entries import Entries, find_longest_lag_us
+from ipchain.metrics.metric import (
+    Sample,
+    SampleFilter,
+    compute_sample_statistic,
+    compute_statistic_of_pairs,
+    measure_overlap,
+    select_sample_values,
+    sum_window_lengths,
+)
+from ipchain.metrics.table import build_metric as gauge_named
 from ipchain.names import SECOND
 from ipchain.trace import (
     TURN_OVER,
@@ -72,42 +80,53 @@ class TestStatistics:
     def test_percentiles_are_the_nearest_rank(self):
         """Of 1 to 20: the 95th percentile is the 19th value, the median the 10th, never a value in between."""
         values = [(number, 1) for number in range(20, 0, -1)]
-        assert statistic("p95", values) == 19
-        assert statistic("p90", values) == 18
-        assert statistic("median", values) == statistic("p50", values) == 10
-        assert statistic("p95", values[:19]) == 20
+        assert compute_statistic_of_pairs("p95", values) == 19
+        assert compute_statistic_of_pairs("p90", values) == 18
+        assert compute_statistic_of_pairs("median", values) == compute_statistic_of_pairs("p50", values) == 10
+        assert compute_statistic_of_pairs("p95", values[:19]) == 20
 
     def test_mean_total_and_extremes_are_exact(self):
         values = [(1, 1), (2, 1), (2, 1)]
-        assert statistic("mean", values) == Fraction(5, 3)
-        assert (statistic("total", values), statistic("min", values), statistic("max", values)) == (5, 1, 2)
+        assert compute_statistic_of_pairs("mean", values) == Fraction(5, 3)
+        assert (
+            compute_statistic_of_pairs("total", values),
+            compute_statistic_of_pairs("min", values),
+            compute_statistic_of_pairs("max", values),
+        ) == (5, 1, 2)
 
     def test_weights_count_as_so_many_samples(self):
-        assert statistic("mean", [(10, 3), (2, 1)]) == 8
-        assert statistic("median", [(10, 3), (2, 1)]) == 10
-        assert statistic("min", [(2, 0), (10, 1)]) == statistic("median", [(2, 0), (10, 1), (11, 0)]) == 10
+        assert compute_statistic_of_pairs("mean", [(10, 3), (2, 1)]) == 8
+        assert compute_statistic_of_pairs("median", [(10, 3), (2, 1)]) == 10
+        assert (
+            compute_statistic_of_pairs("min", [(2, 0), (10, 1)])
+            == compute_statistic_of_pairs("median", [(2, 0), (10, 1), (11, 0)])
+            == 10
+        )
 
     def test_nothing_has_no_statistic(self):
         for stat in ("mean", "median", "total", "min", "max"):
-            assert statistic(stat, []) is None
-            assert statistic(stat, [(5, 0)]) is None
+            assert compute_statistic_of_pairs(stat, []) is None
+            assert compute_statistic_of_pairs(stat, [(5, 0)]) is None
 
     def test_a_99th_percentile_needs_a_thousand_samples(self):
-        assert of_samples("p99", [1] * 999) == (None, 999)
-        assert of_samples("p99", [1] * 1000) == (1, 1000)
-        assert of_samples("p95", [1]) == (1, 1)
+        assert compute_sample_statistic("p99", [1] * 999) == (None, 999)
+        assert compute_sample_statistic("p99", [1] * 1000) == (1, 1000)
+        assert compute_sample_statistic("p95", [1]) == (1, 1)
 
     @pytest.mark.parametrize("stat", ["mean", "total", "min", "max", "median", "p90", "p95"])
     def test_samples_give_the_statistic_of_values_that_all_weigh_one(self, stat):
         for count in range(42):
             values = [place * 37 % 23 for place in range(count)]
-            assert of_samples(stat, values) == (statistic(stat, [(value, 1) for value in values]), count)
+            assert compute_sample_statistic(stat, values) == (
+                compute_statistic_of_pairs(stat, [(value, 1) for value in values]),
+                count,
+            )
 
     @pytest.mark.slow
     @given(st.lists(st.integers(0, 50), min_size=1), st.sampled_from(["p50", "p90", "p95"]))
     def test_a_percentile_has_enough_values_at_or_below_it_and_is_the_smallest_such(self, values, stat):
         per_cent = int(stat[1:])
-        found = statistic(stat, [(value, 1) for value in values])
+        found = compute_statistic_of_pairs(stat, [(value, 1) for value in values])
 
         def reached(limit):
             return 100 * sum(value <= limit for value in values) >= per_cent * len(values)
@@ -121,25 +140,25 @@ class TestStatistics:
     def test_weighing_is_repeating(self, weighed):
         repeated = [(value, 1) for value, weight in weighed for _ in range(weight)]
         for stat in ("mean", "p50", "p90", "min", "max"):
-            assert statistic(stat, weighed) == statistic(stat, repeated)
+            assert compute_statistic_of_pairs(stat, weighed) == compute_statistic_of_pairs(stat, repeated)
 
 
 class TestSamples:
     SAMPLES = (Sample(5, 8, 3, "register", "EM"), Sample(9, 15, 6, "assign", "AU"))
 
     def test_a_sample_belongs_where_it_began_and_whole_ones_where_they_lie(self):
-        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99)) == [3, 6]
-        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99, whole=True)) == [3]
-        assert chosen(self.SAMPLES, SampleFilter([(0, 5)], 99)) == []
-        assert chosen(self.SAMPLES, SampleFilter([(5, 6)], 99)) == [3]
+        assert select_sample_values(self.SAMPLES, SampleFilter([(0, 10)], 99)) == [3, 6]
+        assert select_sample_values(self.SAMPLES, SampleFilter([(0, 10)], 99, whole=True)) == [3]
+        assert select_sample_values(self.SAMPLES, SampleFilter([(0, 5)], 99)) == []
+        assert select_sample_values(self.SAMPLES, SampleFilter([(5, 6)], 99)) == [3]
 
     def test_verb_and_office_narrow(self):
-        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99, verb="assign")) == [6]
-        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99, office="EM")) == [3]
+        assert select_sample_values(self.SAMPLES, SampleFilter([(0, 10)], 99, verb="assign")) == [6]
+        assert select_sample_values(self.SAMPLES, SampleFilter([(0, 10)], 99, office="EM")) == [3]
 
     def test_lengths(self):
-        assert length([(0, 5), (7, 8)]) == 6
-        assert overlap(3, 8, [(0, 5), (7, 20)]) == 3
+        assert sum_window_lengths([(0, 5), (7, 8)]) == 6
+        assert measure_overlap(3, 8, [(0, 5), (7, 20)]) == 3
 
 
 class TestRequests:
@@ -222,7 +241,7 @@ def longest(story, office):
     entries = Entries()
     for at, event in story:
         entries.observe(at * SECOND, event)
-    return longest_lag_us(entries, office, END)
+    return find_longest_lag_us(entries, office, END)
 
 
 class TestEntries:

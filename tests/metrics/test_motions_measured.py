@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.metrics.table import gauge as gauge_named
+from ipchain.metrics.table import build_metric as gauge_named
 from ipchain.names import SECOND
 from ipchain.trace import BallotTaken, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
 

@@ -7,8 +7,8 @@ import pytest
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.runner import run
-from ipchain.experiment.transports import check_plays_live
-from ipchain.node.keys.consortium import consortium_of
+from ipchain.experiment.transports import check_can_run_live
+from ipchain.node.keys.consortium import build_consortium
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import Sent
 
@@ -101,8 +101,8 @@ def test_the_frame_follows_the_signature_and_sizes_alone_occupy_no_processor():
     [
         lambda scenario: run(scenario, signatures="ed25519"),
         lambda _: compare(load("larger-signatures"), signatures="ed25519"),
-        lambda scenario: check_plays_live(scenario, has_bytes=True),
-        lambda scenario: consortium_of("network", scenario, {}),
+        lambda scenario: check_can_run_live(scenario, has_bytes=True),
+        lambda scenario: build_consortium("network", scenario, {}),
     ],
 )
 def test_real_signatures_refuse_a_size(use):

@@ -8,8 +8,17 @@ from hypothesis import strategies as st
 from oracle_statistics import EVEN, SCIPY, SKEWED
 
 from ipchain.errors import InvariantViolation
-from ipchain.metrics.metric import statistic
-from ipchain.metrics.statistics import deviation, exact, mean, median, quantile, scaled, summary, variance
+from ipchain.metrics.metric import compute_statistic_of_pairs
+from ipchain.metrics.statistics import (
+    mean,
+    median,
+    quantile,
+    scale_to_integers,
+    standard_deviation,
+    summarise_runs,
+    to_fractions,
+    variance,
+)
 
 NUMBERS = st.lists(
     st.one_of(st.integers(-(10**9), 10**9), st.fractions(max_denominator=1000), st.floats(-1e9, 1e9)), max_size=40
@@ -22,8 +31,8 @@ def test_the_mean_is_numpys_and_exact():
 
 
 def test_the_standard_deviation_is_numpys():
-    assert deviation(SKEWED) == pytest.approx(SCIPY["np.std(SKEWED, ddof=1)"], rel=1e-15)
-    assert deviation(EVEN) == pytest.approx(SCIPY["np.std(EVEN, ddof=1)"], rel=1e-14)
+    assert standard_deviation(SKEWED) == pytest.approx(SCIPY["np.std(SKEWED, ddof=1)"], rel=1e-15)
+    assert standard_deviation(EVEN) == pytest.approx(SCIPY["np.std(EVEN, ddof=1)"], rel=1e-14)
 
 
 @pytest.mark.parametrize(
@@ -40,7 +49,7 @@ def test_quantiles_are_numpys_by_nearest_rank(name, values, per_cent):
 @given(st.lists(st.integers(-50, 50), min_size=1, max_size=60), st.sampled_from([50, 90, 95]))
 def test_a_quantile_of_runs_is_the_percentile_of_samples_in_a_run(values, per_cent):
     """Nearest rank means the same in both modules."""
-    assert quantile(values, per_cent) == statistic(f"p{per_cent}", [(value, 1) for value in values])
+    assert quantile(values, per_cent) == compute_statistic_of_pairs(f"p{per_cent}", [(value, 1) for value in values])
 
 
 @pytest.mark.slow
@@ -49,15 +58,15 @@ def test_no_estimate_depends_on_the_order_of_the_runs(values, dice):
     shuffled = list(values)
     dice.shuffle(shuffled)
 
-    assert summary(shuffled) == summary(values)
+    assert summarise_runs(shuffled) == summarise_runs(values)
 
 
 @pytest.mark.slow
 @given(NUMBERS.filter(bool))
 def test_scaled_numbers_are_the_numbers(values):
-    whole, unit = scaled(values)
+    whole, unit = scale_to_integers(values)
 
-    assert [Fraction(value, unit) for value in whole] == list(exact(values))
+    assert [Fraction(value, unit) for value in whole] == list(to_fractions(values))
 
 
 def test_a_sum_of_floats_loses_nothing():
@@ -83,8 +92,8 @@ def test_a_99th_percentile_needs_a_thousand_values_and_a_greatest_value_one():
 
 
 def test_without_values_there_is_nothing_to_say():
-    assert (mean([]), median([]), deviation([]), deviation([3])) == (None, None, None, None)
-    assert summary([]).least is None
+    assert (mean([]), median([]), standard_deviation([]), standard_deviation([3])) == (None, None, None, None)
+    assert summarise_runs([]).least is None
 
 
 @pytest.mark.parametrize("value", [float("nan"), float("inf")])

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from oracle_statistics import SCIPY
 
 from ipchain.errors import InvariantViolation
-from ipchain.metrics.binomial import Count, at_least, bounds, per_cent, sentence
+from ipchain.metrics.binomial import Count, compute_bounds, compute_upper_tail, describe_bounds, format_share_as_percent
 
 ALTERNATIVES = {"less": "at most", "greater": "at least", "two-sided": "both"}
 STEP = Fraction(1, 2**32)
@@ -18,7 +18,7 @@ STEP = Fraction(1, 2**32)
 def test_bounds_are_scipys(call):
     happened, runs, alternative = eval(call.removeprefix("exact"))
     low, high = SCIPY[call]
-    found = bounds(Count(happened, runs), ALTERNATIVES[alternative])
+    found = compute_bounds(Count(happened, runs), ALTERNATIVES[alternative])
 
     assert float(found.low) == pytest.approx(low, abs=1e-9)
     assert float(found.high) == pytest.approx(high, abs=1e-9)
@@ -36,16 +36,16 @@ def test_bounds_are_scipys(call):
     ],
 )
 def test_the_sentence_says_the_count_and_its_bound(happened, runs, sides, said):
-    assert sentence(bounds(Count(happened, runs), sides)) == said
+    assert describe_bounds(compute_bounds(Count(happened, runs), sides)) == said
 
 
 def test_a_one_sided_bound_taken_for_two_sided_would_be_seen():
     """A planted fault: the whole risk on each side. The sentence for 0 of 30 tells the two apart."""
-    one_sided, two_sided = bounds(Count(0, 30)), bounds(Count(0, 30), "both")
+    one_sided, two_sided = compute_bounds(Count(0, 30)), compute_bounds(Count(0, 30), "both")
 
     assert round(float(one_sided.high), 4) == 0.0950
     assert round(float(two_sided.high), 4) == 0.1157
-    planted = bounds(Count(0, 30), "both", Fraction(90, 100))
+    planted = compute_bounds(Count(0, 30), "both", Fraction(90, 100))
     assert planted.high == one_sided.high != two_sided.high
 
 
@@ -56,16 +56,18 @@ def test_bounds_are_the_last_shares_that_the_count_does_not_refute(case):
     """The definition: just inside, a count so extreme has more than the risk; at the bound it has it at most."""
     happened, runs = case
     risk = Fraction(5, 200)
-    found = bounds(Count(happened, runs), "both")
+    found = compute_bounds(Count(happened, runs), "both")
 
     if happened:
-        assert at_least(happened, runs, found.low) <= risk < at_least(happened, runs, found.low + STEP)
+        assert (
+            compute_upper_tail(happened, runs, found.low) <= risk < compute_upper_tail(happened, runs, found.low + STEP)
+        )
     else:
         assert found.low == 0
     if happened < runs:
         # At most so many: the rest of the chance of one more.
-        assert 1 - at_least(happened + 1, runs, found.high) <= risk
-        assert 1 - at_least(happened + 1, runs, found.high - STEP) > risk
+        assert 1 - compute_upper_tail(happened + 1, runs, found.high) <= risk
+        assert 1 - compute_upper_tail(happened + 1, runs, found.high - STEP) > risk
     else:
         assert found.high == 1
 
@@ -75,11 +77,11 @@ def test_bounds_are_the_last_shares_that_the_count_does_not_refute(case):
 def test_the_true_share_is_covered_at_least_as_often_as_promised(share, sides):
     """Counted over all outcomes of 30 runs, not drawn."""
     runs = 30
-    chances = [at_least(k, runs, share) - at_least(k + 1, runs, share) for k in range(runs + 1)]
+    chances = [compute_upper_tail(k, runs, share) - compute_upper_tail(k + 1, runs, share) for k in range(runs + 1)]
     covered = sum(
         chance
         for k, chance in enumerate(chances)
-        if (found := bounds(Count(k, runs), sides)).low <= share <= found.high
+        if (found := compute_bounds(Count(k, runs), sides)).low <= share <= found.high
     )
 
     assert sum(chances) == 1
@@ -87,7 +89,7 @@ def test_the_true_share_is_covered_at_least_as_often_as_promised(share, sides):
 
 
 def test_without_runs_there_is_no_bound():
-    assert bounds(Count(0, 0)) is None
+    assert compute_bounds(Count(0, 0)) is None
 
 
 @pytest.mark.parametrize(("happened", "runs"), [(-1, 3), (4, 3)])
@@ -110,4 +112,4 @@ def test_a_count_that_cannot_be_is_refused(happened, runs):
     ],
 )
 def test_a_percentage_is_never_nothing_or_everything_unless_it_is(share, said):
-    assert per_cent(share) == said
+    assert format_share_as_percent(share) == said

@@ -18,19 +18,19 @@ from ipchain.metrics.bootstrap import (
     CONFIDENCE,
     MEAN,
     MEDIAN,
-    acceleration,
-    bca_levels,
-    cut,
-    estimate,
-    estimates,
-    plain_levels,
-    precision,
-    resampled,
+    compute_acceleration,
+    compute_bca_levels,
+    compute_estimate,
+    compute_percentile_levels,
+    compute_precision,
+    estimate_means,
+    score_resamples,
+    select_interval_scores,
     student_quantile,
 )
-from ipchain.metrics.statistics import NoAnswer, Why, scaled
+from ipchain.metrics.statistics import NoAnswer, Why, scale_to_integers
 from ipchain.random_streams import RandomStream
-from ipchain.scenario_driver.distributions import exponential, normal, uniform
+from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
 
 SAMPLES = {"SKEWED": SKEWED, "EVEN": EVEN, "TENTHS": TENTHS, "DIFFERENCES": DIFFERENCES}
 
@@ -48,18 +48,20 @@ def dice(name="test"):
 
 @pytest.mark.parametrize("name", ["SKEWED", "TENTHS", "DIFFERENCES"])
 def test_corrected_levels_and_acceleration_are_scipys_for_the_same_resamples(name):
-    whole, _ = scaled(SAMPLES[name])
-    scores = resampled(whole, dice("oracle"), MEAN, RESAMPLES)
+    whole, _ = scale_to_integers(SAMPLES[name])
+    scores = score_resamples(whole, dice("oracle"), MEAN, RESAMPLES)
     low, high, pace = SCIPY[f"bca({name})"]
 
-    assert bca_levels(whole, scores, MEAN, plain_levels(CONFIDENCE)) == pytest.approx((low, high), rel=1e-12)
-    assert acceleration(whole, MEAN) == pytest.approx(pace, rel=1e-12)
+    assert compute_bca_levels(whole, scores, MEAN, compute_percentile_levels(CONFIDENCE)) == pytest.approx(
+        (low, high), rel=1e-12
+    )
+    assert compute_acceleration(whole, MEAN) == pytest.approx(pace, rel=1e-12)
 
 
 @pytest.mark.parametrize(("name", "method"), [("SKEWED", "BCa"), ("SKEWED", "percentile"), ("EVEN", "BCa")])
 def test_intervals_are_those_of_scipy_with_many_resamples(name, method):
     """Scipy has 400,000 resamples of its own; ours are 10,000, so the ends may differ by a few hundredths."""
-    found = estimate(SAMPLES[name], dice(), method=method, widened=False).interval
+    found = compute_estimate(SAMPLES[name], dice(), method=method, widened=False).interval
     low, high = SCIPY[f"bootstrap({name}, '{method}')"]
 
     assert (float(found.low), float(found.high)) == pytest.approx((low, high), abs=0.025 * (high - low))
@@ -67,8 +69,8 @@ def test_intervals_are_those_of_scipy_with_many_resamples(name, method):
 
 def test_a_percentile_interval_labelled_bca_would_be_seen():
     """A planted fault. On a skewed sample the two differ by far more than the tolerance above."""
-    bca = estimate(SKEWED, dice(), widened=False).interval
-    planted = estimate(SKEWED, dice(), method="percentile", widened=False).interval
+    bca = compute_estimate(SKEWED, dice(), widened=False).interval
+    planted = compute_estimate(SKEWED, dice(), method="percentile", widened=False).interval
     low, high = SCIPY["bootstrap(SKEWED, 'BCa')"]
 
     assert (bca.method, planted.method) == ("BCa", "percentile")
@@ -85,8 +87,8 @@ def test_students_t_is_scipys(p, freedom):
 def test_widened_levels_are_those_of_students_t_and_the_lost_degree():
     kept = SCIPY["stats.norm.cdf(np.sqrt(30 / 29) * stats.t.ppf(0.025, 29))"]
 
-    assert plain_levels(CONFIDENCE, 30) == pytest.approx((kept, 1 - kept), rel=1e-5)
-    assert plain_levels(CONFIDENCE) == (0.025, 0.975)
+    assert compute_percentile_levels(CONFIDENCE, 30) == pytest.approx((kept, 1 - kept), rel=1e-5)
+    assert compute_percentile_levels(CONFIDENCE) == (0.025, 0.975)
 
 
 # ---- resampling ---------------------------------------------------------------------------------
@@ -105,7 +107,7 @@ def test_resampling_in_blocks_is_resampling_run_by_run():
                 row.append(values[word % 7])
         expected.append(sum(row))
 
-    assert resampled(values, dice(), MEAN, 600) == sorted(expected)
+    assert score_resamples(values, dice(), MEAN, 600) == sorted(expected)
 
 
 @pytest.mark.slow
@@ -113,21 +115,21 @@ def test_resampling_in_blocks_is_resampling_run_by_run():
 @given(st.integers(2, 9).flatmap(lambda size: st.lists(st.lists(FIGURE, min_size=size, max_size=size), min_size=1)))
 def test_figures_resampled_together_have_the_intervals_they_have_alone(samples):
     """Numbers of very different size, with denominators, below zero, all alike, or too few."""
-    alone = tuple(estimate(values, dice(), resamples=300) for values in samples)
+    alone = tuple(compute_estimate(values, dice(), resamples=300) for values in samples)
 
-    assert estimates(samples, dice(), resamples=300) == alone
+    assert estimate_means(samples, dice(), resamples=300) == alone
 
 
 def test_only_figures_of_equally_many_runs_are_resampled_together():
     with pytest.raises(InvariantViolation, match="samples-of-the-same-runs"):
-        estimates([(1, 2, 3), (1, 2, 3, 4)], dice())
+        estimate_means([(1, 2, 3), (1, 2, 3, 4)], dice())
 
 
 def test_every_run_is_picked_equally_often():
     """Chi-square with 29 degrees: above 58 once in a thousand."""
     picks = [0] * 30
     values = [1 << (16 * run) for run in range(30)]
-    for total in resampled(values, dice(), MEAN, 10_000):
+    for total in score_resamples(values, dice(), MEAN, 10_000):
         for run in range(30):
             picks[run] += total >> (16 * run) & 0xFFFF
 
@@ -137,7 +139,7 @@ def test_every_run_is_picked_equally_often():
 
 def test_resampled_totals_follow_the_binomial_they_must():
     """Of 0 and 1 alike, the total of ten is binomial: each count within four standard deviations."""
-    totals = resampled([0, 1] * 5, dice(), MEAN, 10_000)
+    totals = score_resamples([0, 1] * 5, dice(), MEAN, 10_000)
     for total in range(11):
         share = comb(10, total) / 1024
         assert abs(totals.count(total) - 10_000 * share) < 4 * (10_000 * share * (1 - share)) ** 0.5 + 1
@@ -146,9 +148,9 @@ def test_resampled_totals_follow_the_binomial_they_must():
 def test_ranks_leave_out_as_many_resamples_below_as_above():
     scores = list(range(1, 10_000))
 
-    assert cut(scores, (0.025, 0.975)) == (250, 9750)
-    assert cut(list(range(1, 201)), (0.025, 0.975)) == (5, 196)
-    assert cut(scores, (0.0, 1.0)) == (1, 9999)
+    assert select_interval_scores(scores, (0.025, 0.975)) == (250, 9750)
+    assert select_interval_scores(list(range(1, 201)), (0.025, 0.975)) == (5, 196)
+    assert select_interval_scores(scores, (0.0, 1.0)) == (1, 9999)
 
 
 @pytest.mark.slow
@@ -160,8 +162,8 @@ def test_ranks_leave_out_as_many_resamples_below_as_above():
     st.integers(-20, 20),
 )
 def test_another_unit_or_origin_moves_the_interval_and_nothing_else(values, statistic, factor, shift):
-    plain = estimate(values, dice(), statistic, resamples=200).interval
-    moved = estimate([factor * value + shift for value in values], dice(), statistic, resamples=200).interval
+    plain = compute_estimate(values, dice(), statistic, resamples=200).interval
+    moved = compute_estimate([factor * value + shift for value in values], dice(), statistic, resamples=200).interval
 
     if isinstance(plain, NoAnswer):
         assert moved == plain
@@ -170,7 +172,7 @@ def test_another_unit_or_origin_moves_the_interval_and_nothing_else(values, stat
 
 
 def test_a_median_lies_between_numbers_that_were_seen():
-    found = estimate(SKEWED, dice(), MEDIAN)
+    found = compute_estimate(SKEWED, dice(), MEDIAN)
 
     assert found.value == 15
     assert {found.interval.low, found.interval.high} <= set(SKEWED)
@@ -178,9 +180,9 @@ def test_a_median_lies_between_numbers_that_were_seen():
 
 
 def test_more_confidence_and_widening_make_wider_intervals():
-    narrow = estimate(SKEWED, dice(), widened=False).interval
-    sure = estimate(SKEWED, dice(), confidence=Fraction(99, 100), widened=False).interval
-    wide = estimate(SKEWED, dice()).interval
+    narrow = compute_estimate(SKEWED, dice(), widened=False).interval
+    sure = compute_estimate(SKEWED, dice(), confidence=Fraction(99, 100), widened=False).interval
+    wide = compute_estimate(SKEWED, dice()).interval
 
     assert sure.low < narrow.low < narrow.high < sure.high
     assert wide.low < narrow.low < narrow.high < wide.high
@@ -214,7 +216,7 @@ print(compare(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}},
 
 def test_the_bits_of_an_interval_are_kept():
     """Any change of drawing, sums or ranks shows here. A change on purpose writes these anew and says why."""
-    plain, usual = estimate(SKEWED, dice(), widened=False).interval, estimate(SKEWED, dice()).interval
+    plain, usual = compute_estimate(SKEWED, dice(), widened=False).interval, compute_estimate(SKEWED, dice()).interval
 
     assert (plain.low, plain.high) == (Fraction(254, 15), Fraction(458, 15))
     assert (usual.low, usual.high) == (Fraction(167, 10), Fraction(937, 30))
@@ -235,7 +237,7 @@ def test_the_bits_of_an_interval_are_kept():
     ],
 )
 def test_samples_without_an_interval_say_why(values, why, value):
-    found = estimate(values, dice())
+    found = compute_estimate(values, dice())
 
     assert found.interval == NoAnswer(why, len(values))
     assert found.value == value
@@ -243,70 +245,73 @@ def test_samples_without_an_interval_say_why(values, why, value):
 
 def test_an_estimate_beyond_all_its_resamples_has_no_bca_interval():
     """With one resample, the estimate lies above it or below it."""
-    assert estimate([1, 2, 4], dice(), resamples=1).interval == NoAnswer(Why.BEYOND_RESAMPLES, 3)
+    assert compute_estimate([1, 2, 4], dice(), resamples=1).interval == NoAnswer(Why.BEYOND_RESAMPLES, 3)
 
 
 def test_a_confidence_that_skewness_does_not_allow_has_no_bca_interval():
     values = [0] * 29 + [1000]
-    scores = resampled(values, dice(), MEAN, 1000)
+    scores = score_resamples(values, dice(), MEAN, 1000)
 
-    assert bca_levels(values, scores, MEAN, plain_levels(Fraction(999_999_999_999, 10**12))) == Why.TOO_SKEWED
+    assert (
+        compute_bca_levels(values, scores, MEAN, compute_percentile_levels(Fraction(999_999_999_999, 10**12)))
+        == Why.TOO_SKEWED
+    )
 
 
 def test_leaving_out_a_run_that_never_matters_does_not_accelerate():
-    assert acceleration([5, 5, 5, 5, 5, 9], MEDIAN) == 0.0
+    assert compute_acceleration([5, 5, 5, 5, 5, 9], MEDIAN) == 0.0
 
 
 def test_what_makes_no_sense_is_refused():
     with pytest.raises(InvariantViolation, match="confidence-in-range"):
-        estimate([1, 2, 3], dice(), confidence=Fraction(1))
+        compute_estimate([1, 2, 3], dice(), confidence=Fraction(1))
     with pytest.raises(InvariantViolation, match="can-resample"):
-        estimate([1, 2, 3], dice(), resamples=0)
+        compute_estimate([1, 2, 3], dice(), resamples=0)
     with pytest.raises(InvariantViolation, match="can-resample"):
-        estimate(range(65_537), dice())
+        compute_estimate(range(65_537), dice())
     with pytest.raises(InvariantViolation, match="target-above-zero"):
-        precision(estimate([1, 2, 3], dice()), Fraction(0))
+        compute_precision(compute_estimate([1, 2, 3], dice()), Fraction(0))
 
 
 # ---- how many more ------------------------------------------------------------------------------
 
 
 def test_more_runs_grow_with_the_square_of_the_width():
-    found = estimate(SKEWED, dice())
-    told = precision(found)
+    found = compute_estimate(SKEWED, dice())
+    told = compute_precision(found)
     half = (found.interval.high - found.interval.low) / 2
 
     assert told.relative_half_width == half / Fraction(43, 2)
     assert 30 + told.more_runs - 1 < 30 * (told.relative_half_width / Fraction(5, 100)) ** 2 <= 30 + told.more_runs
-    assert precision(found, told.relative_half_width).more_runs == 0
-    assert precision(found, told.relative_half_width / 2).more_runs == 90
+    assert compute_precision(found, told.relative_half_width).more_runs == 0
+    assert compute_precision(found, told.relative_half_width / 2).more_runs == 90
 
 
 def test_so_many_more_runs_do_bring_the_width_near_the_target():
     stream = dice("synthetic")
-    runs = [200_000 + normal()[word] for word in stream.take16(30)]
-    told = precision(estimate(runs, dice(), resamples=2000))
-    runs += [200_000 + normal()[word] for word in stream.take16(told.more_runs)]
+    runs = [200_000 + build_normal_table()[word] for word in stream.take16(30)]
+    told = compute_precision(compute_estimate(runs, dice(), resamples=2000))
+    runs += [200_000 + build_normal_table()[word] for word in stream.take16(told.more_runs)]
 
     assert told.more_runs > 30
-    assert precision(estimate(runs, dice(), resamples=2000)).relative_half_width < Fraction(65, 1000)
+    assert compute_precision(compute_estimate(runs, dice(), resamples=2000)).relative_half_width < Fraction(65, 1000)
 
 
 def test_nothing_is_relative_to_zero_or_to_an_interval_that_is_not_there():
-    assert precision(estimate([-1, 0, 1], dice())) == NoAnswer(Why.AROUND_ZERO, 3)
-    assert precision(estimate([2, 2, 2], dice())) == NoAnswer(Why.ALL_EQUAL, 3)
+    assert compute_precision(compute_estimate([-1, 0, 1], dice())) == NoAnswer(Why.AROUND_ZERO, 3)
+    assert compute_precision(compute_estimate([2, 2, 2], dice())) == NoAnswer(Why.ALL_EQUAL, 3)
 
 
 # ---- coverage -----------------------------------------------------------------------------------
 
-TABLES = {"normal": normal, "uniform": uniform, "exponential": exponential}
+TABLES = {"normal": build_normal_table, "uniform": build_uniform_table, "exponential": build_exponential_table}
 TRIALS = 2_000
 FEWER_RESAMPLES = 1_000
 """Instead of 10,000, for speed; docs/decisions.md has the figures with 2,000."""
 
 
 def resampled_at_once(values, stream, resamples):
-    """What `resampled` gives for the mean, by numpy: a tenth of the work. Held against it in every shape."""
+    """What `score_resamples` gives for the mean, by numpy: a tenth of the work. Held against it in every shape."""
     size = len(values)
     words = np.array(stream.take16(resamples * size + 4_096), dtype=np.int64)
     fair = words[words < 65_536 - 65_536 % size][: resamples * size]
@@ -317,7 +322,7 @@ def resampled_at_once(values, stream, resamples):
 def coverage(shape, runs):
     """In how many of 2,000 experiments BCa, plain and widened, holds the mean of the table that runs are drawn from.
 
-    Both are cut from the same draws, by the steps of `estimate`, which is asked itself in the first experiment.
+    Both are cut from the same draws, by the steps of `compute_estimate`, which is asked itself in the first experiment.
     """
     table = TABLES[shape]()
     truth = Fraction(runs * sum(table), len(table))
@@ -327,13 +332,13 @@ def coverage(shape, runs):
         values = [table[word] for word in stream.take16(runs)]
         scores = resampled_at_once(values, RandomStream(trial, "bootstrap"), FEWER_RESAMPLES)
         if trial < 10:
-            assert scores == resampled(values, RandomStream(trial, "bootstrap"), MEAN, FEWER_RESAMPLES)
+            assert scores == score_resamples(values, RandomStream(trial, "bootstrap"), MEAN, FEWER_RESAMPLES)
         for widened in covered:
-            plain = plain_levels(CONFIDENCE, runs if widened else None)
-            low, high = cut(scores, bca_levels(values, scores, MEAN, plain))
+            plain = compute_percentile_levels(CONFIDENCE, runs if widened else None)
+            low, high = select_interval_scores(scores, compute_bca_levels(values, scores, MEAN, plain))
             covered[widened] += low <= truth <= high
             if not trial:
-                whole = estimate(
+                whole = compute_estimate(
                     values, RandomStream(0, "bootstrap"), widened=widened, resamples=FEWER_RESAMPLES
                 ).interval
                 assert (whole.low * runs, whole.high * runs) == (low, high)

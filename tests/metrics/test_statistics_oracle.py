@@ -6,10 +6,17 @@ from itertools import product
 import pytest
 from oracle_statistics import SCIPY, calls, plain
 
-from ipchain.metrics.binomial import Count, bounds
-from ipchain.metrics.bootstrap import CONFIDENCE, MEAN, acceleration, bca_levels, plain_levels, resampled
-from ipchain.metrics.paired_difference import sign_flip
-from ipchain.metrics.statistics import quantile, scaled, summary
+from ipchain.metrics.binomial import Count, compute_bounds
+from ipchain.metrics.bootstrap import (
+    CONFIDENCE,
+    MEAN,
+    compute_acceleration,
+    compute_bca_levels,
+    compute_percentile_levels,
+    score_resamples,
+)
+from ipchain.metrics.paired_difference import run_sign_flip_test
+from ipchain.metrics.statistics import quantile, scale_to_integers, summarise_runs
 from ipchain.random_streams import RandomStream
 
 np = pytest.importorskip("numpy")
@@ -43,7 +50,7 @@ def test_the_kept_table_is_what_scipy_says_now(call, words):
 @pytest.mark.parametrize("number", range(SAMPLES))
 def test_estimates_are_numpys(number):
     values = drawn(number)
-    found = summary(values)
+    found = summarise_runs(values)
 
     assert float(found.mean) == pytest.approx(np.mean(values), rel=1e-12)
     assert found.deviation == pytest.approx(np.std(values, ddof=1), rel=1e-12)
@@ -53,20 +60,22 @@ def test_estimates_are_numpys(number):
 
 @pytest.mark.parametrize("number", range(SAMPLES))
 def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats):
-    whole, _ = scaled(drawn(number))
-    scores = resampled(whole, RandomStream(number, "draws"), MEAN, 500)
+    whole, _ = scale_to_integers(drawn(number))
+    scores = score_resamples(whole, RandomStream(number, "draws"), MEAN, 500)
     sample, made = (np.array(whole, dtype=float),), np.array(scores, dtype=float)
     low, high, pace = stats._resampling._bca_interval(sample, np.sum, -1, 0.025, made, None, np)
 
-    assert bca_levels(whole, scores, MEAN, plain_levels(CONFIDENCE)) == pytest.approx((low, high), rel=1e-9)
-    assert acceleration(whole, MEAN) == pytest.approx(float(np.ravel(pace)[0]), rel=1e-9, abs=1e-12)
+    assert compute_bca_levels(whole, scores, MEAN, compute_percentile_levels(CONFIDENCE)) == pytest.approx(
+        (low, high), rel=1e-9
+    )
+    assert compute_acceleration(whole, MEAN) == pytest.approx(float(np.ravel(pace)[0]), rel=1e-9, abs=1e-12)
 
 
 @pytest.mark.parametrize(("runs", "word"), [*product((7, 30, 120), ("less", "greater", "two-sided"))])
 def test_exact_bounds_are_scipys(runs, word, stats):
     ours = {"less": "at most", "greater": "at least", "two-sided": "both"}[word]
     for happened in (0, 1, runs // 3, runs - 1, runs):
-        found = bounds(Count(happened, runs), ours)
+        found = compute_bounds(Count(happened, runs), ours)
         told = stats.binomtest(happened, runs, alternative=word).proportion_ci(0.95, method="exact")
 
         assert (float(found.low), float(found.high)) == pytest.approx((told.low, told.high), abs=1e-9)
@@ -77,12 +86,12 @@ def test_sign_flips_are_scipys(number, stats):
     values = drawn(number)[:10]
     found = stats.permutation_test((values,), np.sum, permutation_type="samples", n_resamples=np.inf)
 
-    assert float(sign_flip(values, RandomStream(0, "unused")).p) == pytest.approx(found.pvalue, rel=1e-12)
+    assert float(run_sign_flip_test(values, RandomStream(0, "unused")).p) == pytest.approx(found.pvalue, rel=1e-12)
 
 
 def test_a_planted_fault_would_be_seen():
     """The deviation of n below instead of n - 1 is off by more than the tolerance, also for forty values."""
     values = drawn(3)
 
-    assert summary(values).deviation != pytest.approx(np.std(values), rel=1e-12)
-    assert bounds(Count(0, 30)).high != Fraction(1, 10)
+    assert summarise_runs(values).deviation != pytest.approx(np.std(values), rel=1e-12)
+    assert compute_bounds(Count(0, 30)).high != Fraction(1, 10)

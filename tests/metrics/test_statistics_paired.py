@@ -9,8 +9,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from oracle_statistics import DIFFERENCES, EVEN, SCIPY
 
-from ipchain.metrics.bootstrap import MEAN, estimate
-from ipchain.metrics.paired_difference import compare, holm, pairs, sign_flip
+from ipchain.metrics.bootstrap import MEAN, compute_estimate
+from ipchain.metrics.paired_difference import adjust_by_holm, compare_paired, pair_by_seed, run_sign_flip_test
 from ipchain.metrics.statistics import NoAnswer, Why
 from ipchain.random_streams import RandomStream
 
@@ -20,7 +20,7 @@ def dice(name="test"):
 
 
 def test_pairs_are_made_by_seed_whatever_the_order_and_strays_are_named():
-    found = pairs({3: 10, 1: 7.5, 9: 1}, {1: 5, 3: 12, 4: 0})
+    found = pair_by_seed({3: 10, 1: 7.5, 9: 1}, {1: 5, 3: 12, 4: 0})
 
     assert found.seeds == (1, 3)
     assert found.differences == (Fraction(5, 2), Fraction(-2))
@@ -29,18 +29,18 @@ def test_pairs_are_made_by_seed_whatever_the_order_and_strays_are_named():
 
 def test_the_interval_of_a_comparison_is_that_of_its_differences():
     cell, baseline = {seed: 100 * seed + d for seed, d in enumerate(DIFFERENCES)}, {s: 100 * s for s in range(12)}
-    found = compare(cell, baseline, dice(), resamples=500)
+    found = compare_paired(cell, baseline, dice(), resamples=500)
 
-    assert found.difference == estimate(DIFFERENCES, dice(), MEAN, resamples=500)
-    assert found.test == sign_flip(DIFFERENCES, dice())
+    assert found.difference == compute_estimate(DIFFERENCES, dice(), MEAN, resamples=500)
+    assert found.test == run_sign_flip_test(DIFFERENCES, dice())
 
 
 def test_same_seeds_see_a_difference_that_separate_intervals_do_not():
     """What pairing is for: the seeds differ by far more than the cells."""
     baseline = {seed: (seed * 7919) % 997 for seed in range(30)}
     cell = {seed: value + 5 + seed % 3 for seed, value in baseline.items()}
-    paired = compare(cell, baseline, dice(), resamples=1000)
-    alone = [estimate(list(of.values()), dice(), resamples=1000).interval for of in (cell, baseline)]
+    paired = compare_paired(cell, baseline, dice(), resamples=1000)
+    alone = [compute_estimate(list(of.values()), dice(), resamples=1000).interval for of in (cell, baseline)]
 
     assert paired.difference.interval.low > 5
     assert alone[0].low < alone[1].high, "the separate intervals overlap"
@@ -50,7 +50,7 @@ def test_same_seeds_see_a_difference_that_separate_intervals_do_not():
 def test_so_few_pairs_that_differ_give_no_interval(differ):
     """A bootstrap of 25 zeros and a few others leaves zero out, although the test finds nothing at all."""
     cell = {seed: 10 + (3 + seed if seed < differ else 0) for seed in range(30)}
-    found = compare(cell, dict.fromkeys(range(30), 10), dice(), resamples=500)
+    found = compare_paired(cell, dict.fromkeys(range(30), 10), dice(), resamples=500)
 
     assert found.difference.interval == NoAnswer(Why.FEW_DIFFER, differ)
     assert found.difference.value > 0
@@ -59,14 +59,14 @@ def test_so_few_pairs_that_differ_give_no_interval(differ):
 
 def test_too_few_pairs_are_called_that_when_all_of_them_differ():
     cell = {seed: 13 + seed for seed in range(5)}
-    found = compare(cell, dict.fromkeys(range(5), 10), dice(), resamples=500)
+    found = compare_paired(cell, dict.fromkeys(range(5), 10), dice(), resamples=500)
 
     assert found.difference.interval == NoAnswer(Why.TOO_FEW, 5)
 
 
 def test_six_pairs_that_differ_are_enough():
     cell = {seed: 10 + (3 + seed if seed < 6 else 0) for seed in range(30)}
-    found = compare(cell, dict.fromkeys(range(30), 10), dice(), resamples=500)
+    found = compare_paired(cell, dict.fromkeys(range(30), 10), dice(), resamples=500)
 
     assert found.difference.interval.low > 0
     assert found.test.p < Fraction(5, 100)
@@ -74,13 +74,13 @@ def test_six_pairs_that_differ_are_enough():
 
 def test_more_confidence_needs_more_pairs_that_differ():
     cell = {seed: 10 + (3 + seed if seed < 6 else 0) for seed in range(30)}
-    found = compare(cell, dict.fromkeys(range(30), 10), dice(), resamples=500, confidence=Fraction(99, 100))
+    found = compare_paired(cell, dict.fromkeys(range(30), 10), dice(), resamples=500, confidence=Fraction(99, 100))
 
     assert found.difference.interval == NoAnswer(Why.FEW_DIFFER, 6)
 
 
 def test_cells_without_a_common_seed_are_not_compared():
-    found = compare({1: 1}, {2: 1}, dice())
+    found = compare_paired({1: 1}, {2: 1}, dice())
 
     assert found.difference.interval == NoAnswer(Why.TOO_FEW, 0)
     assert found.test is None
@@ -95,7 +95,7 @@ def test_cells_without_a_common_seed_are_not_compared():
     ],
 )
 def test_the_exact_p_value_is_scipys(call, values):
-    found = sign_flip(values, dice())
+    found = run_sign_flip_test(values, dice())
 
     assert not found.drawn
     assert float(found.p) == SCIPY[call]
@@ -108,12 +108,12 @@ def test_the_exact_p_value_counts_every_pattern_of_signs(values):
     sums = [sum(s * v for s, v in zip(signs, values, strict=True)) for signs in product((1, -1), repeat=len(values))]
     far = sum(abs(total) >= abs(sum(values)) for total in sums)
 
-    assert sign_flip(values, dice()).p == Fraction(far, len(sums))
+    assert run_sign_flip_test(values, dice()).p == Fraction(far, len(sums))
 
 
 def test_the_default_thirty_seeds_are_counted_not_drawn():
     stream = dice()
-    found = sign_flip([seed - 10 for seed in range(31)], stream)
+    found = run_sign_flip_test([seed - 10 for seed in range(31)], stream)
 
     assert (found.drawn, found.patterns) == (False, 2**30)  # one difference is zero
     assert stream.take16(4) == dice().take16(4), "nothing was drawn"
@@ -122,16 +122,16 @@ def test_the_default_thirty_seeds_are_counted_not_drawn():
 def test_drawn_p_values_come_near_the_exact_one_and_never_reach_zero():
     """Thirty-two counted differences; with two more that hardly matter they are drawn."""
     values = [1_000_000 * (2 * ((i * 37) % 11) - 7) for i in range(32)]
-    counted, drawn = sign_flip(values, dice()), sign_flip([*values, 1, -1], dice())
+    counted, drawn = run_sign_flip_test(values, dice()), run_sign_flip_test([*values, 1, -1], dice())
 
     assert (counted.drawn, drawn.drawn) == (False, True)
     assert drawn.p == pytest.approx(counted.p, abs=0.015)
-    assert sign_flip([1] * 40, dice()).p == Fraction(1, 10_001)
+    assert run_sign_flip_test([1] * 40, dice()).p == Fraction(1, 10_001)
 
 
 def test_a_drawn_sum_just_as_far_from_zero_counts_as_as_far():
     """Of 34 ones, 18 above zero: only the patterns of 17 and 17 are nearer."""
-    found = sign_flip([1] * 18 + [-1] * 16, dice())
+    found = run_sign_flip_test([1] * 18 + [-1] * 16, dice())
 
     assert found.p == pytest.approx(1 - Fraction(comb(34, 17), 2**34), abs=0.015)
 
@@ -146,11 +146,11 @@ def test_each_drawn_bit_turns_the_sign_of_one_difference():
         far += abs(sum(sign * value for sign, value in zip(signs, values, strict=True))) >= abs(sum(values))
 
     assert 0 < far < 300
-    assert sign_flip(values, dice(), draws=300).p == Fraction(1 + far, 301)
+    assert run_sign_flip_test(values, dice(), draws=300).p == Fraction(1 + far, 301)
 
 
 def test_zero_differences_are_not_significant():
-    assert sign_flip([0] * 50, dice()).p == 1
+    assert run_sign_flip_test([0] * 50, dice()).p == 1
 
 
 # ---- Holm ---------------------------------------------------------------------------------------
@@ -159,8 +159,13 @@ def test_zero_differences_are_not_significant():
 def test_holms_steps_on_four_comparisons():
     p = {"a": Fraction(1, 100), "b": Fraction(4, 100), "c": Fraction(3, 100), "d": Fraction(5, 1000)}
 
-    assert holm(p) == {"a": Fraction(3, 100), "b": Fraction(6, 100), "c": Fraction(6, 100), "d": Fraction(2, 100)}
-    assert list(holm(p)) == list(p)
+    assert adjust_by_holm(p) == {
+        "a": Fraction(3, 100),
+        "b": Fraction(6, 100),
+        "c": Fraction(6, 100),
+        "d": Fraction(2, 100),
+    }
+    assert list(adjust_by_holm(p)) == list(p)
 
 
 @pytest.mark.slow
@@ -171,9 +176,9 @@ def test_holm_is_the_closed_test_of_bonferroni(values):
     families = list(chain.from_iterable(combinations(p, size) for size in range(1, len(p) + 1)))
 
     closed = {name: max(min(Fraction(1), len(f) * min(p[of] for of in f)) for f in families if name in f) for name in p}
-    assert holm(p) == closed
+    assert adjust_by_holm(p) == closed
 
 
 def test_one_comparison_needs_no_correction_and_none_gives_none():
-    assert holm({"a": Fraction(3, 100)}) == {"a": Fraction(3, 100)}
-    assert holm({}) == {}
+    assert adjust_by_holm({"a": Fraction(3, 100)}) == {"a": Fraction(3, 100)}
+    assert adjust_by_holm({}) == {}

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.metrics.warm_up import NotSettled, Settled, _best_cut, standard_errors, warm_up
+from ipchain.metrics.warm_up import NotSettled, Settled, _find_best_cut, compute_standard_errors, find_warm_up
 from ipchain.random_streams import RandomStream
 
 
@@ -18,40 +18,40 @@ def noise(count, width=21):
 def test_a_start_that_differs_is_left_out_and_no_more():
     row = [500 - 10 * i for i in range(50)] + [0] * 350
     row = [one + other for one, other in zip(row, noise(400), strict=True)]
-    found = warm_up(row)
+    found = find_warm_up(row)
 
     assert isinstance(found, Settled)
     assert 45 <= found.cut <= 60
 
 
 def test_a_run_that_is_steady_from_the_start_loses_little():
-    found = warm_up(noise(400))
+    found = find_warm_up(noise(400))
 
     assert isinstance(found, Settled)
     assert found.cut <= 100
 
 
 def test_a_run_that_always_says_the_same_loses_nothing():
-    assert warm_up([7] * 60) == Settled(0, 60)
+    assert find_warm_up([7] * 60) == Settled(0, 60)
 
 
 def test_a_run_that_grows_all_the_time_has_not_settled():
-    assert warm_up(list(range(200))) == NotSettled(200, too_short=False)
+    assert find_warm_up(list(range(200))) == NotSettled(200, too_short=False)
 
 
 def test_a_run_that_jumps_after_its_middle_has_not_settled():
-    assert warm_up([0] * 150 + [100] * 50) == NotSettled(200, too_short=False)
+    assert find_warm_up([0] * 150 + [100] * 50) == NotSettled(200, too_short=False)
 
 
 def test_fewer_than_fifty_observations_are_too_few_to_tell():
-    assert warm_up([1] * 49) == NotSettled(49, too_short=True)
-    assert isinstance(warm_up([1] * 50), Settled)
+    assert find_warm_up([1] * 49) == NotSettled(49, too_short=True)
+    assert isinstance(find_warm_up([1] * 50), Settled)
 
 
 def test_what_does_not_fill_a_five_is_not_looked_at():
     row = noise(100)
 
-    assert warm_up([*row, 9999]).cut == warm_up(row).cut
+    assert find_warm_up([*row, 9999]).cut == find_warm_up(row).cut
 
 
 @pytest.mark.slow
@@ -59,7 +59,7 @@ def test_what_does_not_fill_a_five_is_not_looked_at():
 @given(st.lists(st.integers(-100, 100), min_size=1, max_size=30))
 def test_each_standard_error_is_its_formula(values):
     """Sum of squares around the mean of what remains, over the square of how much remains."""
-    errors = standard_errors(dict(enumerate(values)), len(values))
+    errors = compute_standard_errors(dict(enumerate(values)), len(values))
     assert len(errors) == len(values)
     for cut, found in errors.items():
         rest = values[cut:]
@@ -76,10 +76,10 @@ def test_the_cut_is_the_smallest_of_all_standard_errors():
         middle = sum(fives[cut:]) / len(fives[cut:])
         by_hand.append(sum((five - middle) ** 2 for five in fives[cut:]) / len(fives[cut:]) ** 2)
 
-    assert warm_up(row).cut == 5 * by_hand.index(min(by_hand))
+    assert find_warm_up(row).cut == 5 * by_hand.index(min(by_hand))
 
 
 @pytest.mark.slow
 @given(st.dictionaries(st.integers(0, 299), st.integers(1, 50), max_size=20))
 def test_leaving_out_the_empty_seconds_gives_the_same_cut(counts):
-    assert _best_cut(counts, 300) == warm_up([counts.get(second, 0) for second in range(300)])
+    assert _find_best_cut(counts, 300) == find_warm_up([counts.get(second, 0) for second in range(300)])

@@ -8,24 +8,24 @@ import pytest
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.metrics.table import gauge
-from ipchain.metrics.yearly import Yearly, forecast
+from ipchain.metrics.table import build_metric
+from ipchain.metrics.yearly import YearlyUsage, forecast_yearly_usage
 from ipchain.names import SECOND, YEAR
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
 from ipchain.problems import ScenarioError
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.document.blocks import Table
-from ipchain.report.office_tables import offices_table
+from ipchain.report.office_tables import build_offices_table
 from ipchain.report.page import costs
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.sections.metric_words import PAID
+from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.trace import NEVER, EntryExecuted, OfficeStarted, OfficeStopped, Requested, Sent
 from ipchain.trace.meter import Meter
-from ipchain.trace.packed_messages import in_memory, pack
+from ipchain.trace.packed_messages import pack, store_in_memory
 
 FOUR = """
 ipchain: 1
@@ -68,8 +68,8 @@ def test_a_message_costs_its_sender_once_and_each_running_office_that_it_reaches
         (3, OfficeStopped("QP", 0)),
         (4, Sent("QN", "Status", 3_000, ("QM", "QM", "QP"), [6, 7, 6])),
     ]
-    traffic = gauge("office_traffic")
-    for record in pack(records, in_memory) if is_packed else records:
+    traffic = build_metric("office_traffic")
+    for record in pack(records, store_in_memory) if is_packed else records:
         traffic.observe(*record)
 
     def paid(office, stat="max", since=0):
@@ -157,19 +157,19 @@ def test_a_wrong_amount_is_explained(text, code, meant):
 def test_a_forecast_adds_the_filings_of_a_year_to_its_idle_time(busy):
     idle, figures = measured(played(FOUR)), measured(busy)
     played_per_year = figures["final_entries"].value * YEAR / (30 * SECOND)
-    year = forecast(idle, figures, int(played_per_year))["QN"]
+    year = forecast_yearly_usage(idle, figures, int(played_per_year))["QN"]
     assert year["traffic"].idle == idle["traffic_per_year"].detail["QN"]
     for name, cost in year.items():
         assert cost.total == pytest.approx(figures[f"{name}_per_year"].detail["QN"], abs=1)
-    assert forecast(idle, idle, 0)["QN"]["traffic"] == Yearly(year["traffic"].idle, 0)
+    assert forecast_yearly_usage(idle, idle, 0)["QN"]["traffic"] == YearlyUsage(year["traffic"].idle, 0)
     with pytest.raises(ValueError, match="no filing"):
-        forecast(idle, idle, 1)
+        forecast_yearly_usage(idle, idle, 1)
 
 
 @pytest.mark.slow
 def test_relayers_add_to_the_traffic_of_linked_ledgers():
     for part in run("two-registers").parts.values():
-        between_offices = gauge("office_traffic")
+        between_offices = build_metric("office_traffic")
         for record in part.trace:
             between_offices.observe(*record)
         end, figures = part.ended_at_us, measured(part)
@@ -210,11 +210,13 @@ load: [{register: {kind: trade-mark}, rate: 1 / s, at_offices: [QR], size: 2 KB,
 
 
 def test_the_page_and_the_table_of_offices_show_what_each_pays(busy):
-    table = offices_table(RunFacts(busy))
+    table = build_offices_table(RunFacts(busy))
     data = collect_run_data(busy)
-    shown = next(block for block in costs.blocks(data, SectionLocalizer("en", "costs")) if isinstance(block, Table))
+    shown = next(
+        block for block in costs.build_blocks(data, SectionLocalizer("en", "costs")) if isinstance(block, Table)
+    )
 
-    for name in PAID:
+    for name in OFFICE_COST_METRICS:
         place = [column.name for column in table.columns].index(name)
         assert {row[0]: row[place] for row in table.rows} == measured(busy)[name].detail
     assert [len(row) for row in shown.rows] == [4] * 4

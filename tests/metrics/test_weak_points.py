@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.consensus.quorum import byzantine_quorum, majority
-from ipchain.metrics.weak_points import lines_of, weak_points
+from ipchain.metrics.weak_points import find_weak_points, list_two_way_links
 from ipchain.names import OfficeId
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.network import Link
@@ -39,7 +39,7 @@ def networks(draw):
 @given(networks())
 def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(network):
     offices, lines, quorum = network
-    found = weak_points(offices, lines, quorum)
+    found = find_weak_points(offices, lines, quorum)
 
     def lost_offices(lost):
         left = [office for office in offices if office not in lost]
@@ -60,7 +60,7 @@ def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(netw
 def test_in_a_mesh_the_closed_form_agrees_with_the_search(members, rule):
     offices, quorum = NAMES[:members], rule(members)
     lines = list(combinations(offices, 2))
-    found = weak_points(offices, lines, quorum)
+    found = find_weak_points(offices, lines, quorum)
     assert len(found.offices) == members - quorum + 1
     assert found.articulation == ()
     if members <= 5:
@@ -70,7 +70,7 @@ def test_in_a_mesh_the_closed_form_agrees_with_the_search(members, rule):
 
 def test_everything_passes_through_the_middle_of_a_star():
     lines = [("EM", other) for other in NAMES if other != "EM"]
-    found = weak_points(NAMES, lines, majority(len(NAMES)))
+    found = find_weak_points(NAMES, lines, majority(len(NAMES)))
     assert found.articulation == ("EM",)
     assert found.alone == ("EM",)
     assert found.offices == ("EM",)
@@ -81,7 +81,7 @@ def test_everything_passes_through_the_middle_of_a_star():
 def test_a_network_too_large_to_search_is_not_measured():
     offices = [OfficeId(f"{first}{second}") for first in "ABCDE" for second in "ABCDEFGH"]
     ring = [*pairwise(offices), (offices[0], offices[-1])]
-    found = weak_points(offices, ring, majority(len(offices)))
+    found = find_weak_points(offices, ring, majority(len(offices)))
     assert found.lines is None
     assert len(found.offices) == 2
     left = [line for line in ring if not set(line) & set(found.offices)]
@@ -89,7 +89,7 @@ def test_a_network_too_large_to_search_is_not_measured():
 
 
 def test_a_consortium_without_a_quorum_has_nothing_to_stop():
-    found = weak_points(NAMES[:3], [("AU", "CN")], 3)
+    found = find_weak_points(NAMES[:3], [("AU", "CN")], 3)
     assert found.offices == ()
     assert found.lines == ()
 
@@ -97,14 +97,17 @@ def test_a_consortium_without_a_quorum_has_nothing_to_stop():
 def test_a_line_that_carries_one_way_only_is_no_line():
     scenario = load("cable-cut")
     codes = [office.code for office in scenario.offices]
-    assert lines_of(codes, scenario.network) == tuple(combinations(sorted(codes), 2))
+    assert list_two_way_links(codes, scenario.network) == tuple(combinations(sorted(codes), 2))
     links = (Link("EM", "RU"), Link("AU", "EM", one_way=True), Link("RU", "AU", one_way=True), Link("AU", "RU"))
-    assert lines_of(codes, replace(scenario.network, topology="links", links=links)) == (("AU", "RU"), ("EM", "RU"))
+    assert list_two_way_links(codes, replace(scenario.network, topology="links", links=links)) == (
+        ("AU", "RU"),
+        ("EM", "RU"),
+    )
 
 
 def test_the_hub_is_a_single_point_of_failure():
     """Any office would be a quorum, and yet the loss of the hub is enough."""
     members = ("AU", "EM", "KR", "RU")
-    found = weak_points(members, combinations(members, 2), 1, "EM")
+    found = find_weak_points(members, combinations(members, 2), 1, "EM")
     assert (found.alone, found.offices) == (("EM",), ("EM",))
-    assert weak_points(members, combinations(members, 2), 1).alone == ()
+    assert find_weak_points(members, combinations(members, 2), 1).alone == ()

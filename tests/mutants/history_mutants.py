@@ -16,7 +16,7 @@ from ipchain.consensus.raft import leading
 from ipchain.consensus.raft.state import Replica
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.search.fuzz.campaign import find_violations
-from ipchain.search.fuzz.schedule import NEWEST
+from ipchain.search.fuzz.schedule import LATEST_DRAW
 
 MOST_SEEDS = 300
 RULES = ("messages-keep-rules",)
@@ -43,7 +43,7 @@ MUTANTS = (
 )  # fmt: skip
 
 
-def first_finding(mutant, seeds, draw=NEWEST):
+def first_finding(mutant, seeds, draw=LATEST_DRAW):
     """The first of these schedules that shows the mistake; None if none does."""
     with pytest.MonkeyPatch.context() as patches:
         mutant.plant(patches)

@@ -28,7 +28,13 @@ from ipchain.scenario.sections.faults import Byzantine, Fault, KeyFault, Partiti
 from ipchain.scenario.sections.network import Jitter
 from ipchain.scenario.sections.steps import Register, Step
 from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import OUT_OF_THE_CORE, WHOLE_BLOCKS, drawn, with_contested_right, with_liars
+from ipchain.search.fuzz.schedule import (
+    FULL_BLOCK_SIZE,
+    OUTSIDE_CORE_PREFIX,
+    draw_schedule,
+    with_byzantine_offices,
+    with_contested_right,
+)
 
 
 @dataclass(frozen=True)
@@ -89,7 +95,7 @@ def _with_stopped_clocks(scenario: Scenario) -> Scenario:
         for turn in range(3)
         for kind, what in stopped
     )
-    away = tuple(fault for fault in scenario.faults if fault.id.startswith(OUT_OF_THE_CORE))
+    away = tuple(fault for fault in scenario.faults if fault.id.startswith(OUTSIDE_CORE_PREFIX))
     unasked = replace(scenario.consensus, settings=settings)
     return _with_questions(replace(scenario, consensus=unasked, faults=(*away, *faults)))
 
@@ -99,7 +105,7 @@ def _who_lie(*ways: str) -> Callable[[Scenario], Scenario]:
 
     def occasion(scenario: Scenario) -> Scenario:
         model = scenario.consensus.model
-        lied = with_liars(scenario, RandomStream(scenario.seed, "mutants:twins"))
+        lied = with_byzantine_offices(scenario, RandomStream(scenario.seed, "mutants:twins"))
         behaviours = tuple(way for way in ways if is_possible_under(way, model))
         faults = [
             replace(fault, what=replace(fault.what, behaviours=behaviours))
@@ -114,7 +120,7 @@ def _who_lie(*ways: str) -> Callable[[Scenario], Scenario]:
 
 def _with_liars(scenario: Scenario) -> Scenario:
     """The offices outside the healthy core lie in random ways."""
-    return with_liars(scenario, RandomStream(scenario.seed, "mutants:liars"))
+    return with_byzantine_offices(scenario, RandomStream(scenario.seed, "mutants:liars"))
 
 
 def _with_everything_twice(scenario: Scenario) -> Scenario:
@@ -137,9 +143,9 @@ def _with_slow_lines(scenario: Scenario) -> Scenario:
     )
     return replace(
         scenario,
-        consensus=replace(consensus, settings=replace(consensus.settings, block_size=WHOLE_BLOCKS)),
+        consensus=replace(consensus, settings=replace(consensus.settings, block_size=FULL_BLOCK_SIZE)),
         network=replace(scenario.network, delay_us=patience_us // 2, jitter=Jitter()),
-        faults=tuple(fault for fault in scenario.faults if fault.id.startswith(OUT_OF_THE_CORE)),
+        faults=tuple(fault for fault in scenario.faults if fault.id.startswith(OUTSIDE_CORE_PREFIX)),
     )
 
 
@@ -209,7 +215,7 @@ def shown(judge: str, model: str, seed: int, without: Sequence[str] = ()) -> Sho
         with _ended():
             if judge in HARNESSES:
                 return HARNESSES[judge](model, seed)
-            played = play(thinned(JUDGES[judge](drawn(model, seed, draw=6)), without))
+            played = play(thinned(JUDGES[judge](draw_schedule(model, seed, draw=6)), without))
     except InvariantViolation as broken:
         return (f"invariant {broken.code}",), 0, 0
     except Endless:

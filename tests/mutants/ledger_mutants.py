@@ -56,7 +56,7 @@ MUTANTS = (
            put(merkle, "_LEAF", merkle._NODE), judge="forgeries"),
     # The list has packets and clients between ledgers, which are not here. In their place: what certificates are for.
     Mutant("m97", "a certificate counts although no quorum has decided its block", "Nomad bridge", PROOFS,
-           around(proof, "check", _no_quorum_asked), judge="forgeries"),
+           around(proof, "check_certificate", _no_quorum_asked), judge="forgeries"),
     Mutant("m98", "a quorum's proof counts for any block", "BNB bridge", PROOFS,
            put(proof, "proves", lambda shown, *_: shown is not None), judge="forgeries"),
     Mutant("m100", "an entry can be handed in again once its number is old", "textbook", REGISTER,

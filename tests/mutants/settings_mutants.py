@@ -6,7 +6,7 @@ from mutant import Mutant, edited
 from ipchain.office.office import Office
 from ipchain.office.state import State
 from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.settings import sometimes_with_settings
+from ipchain.search.fuzz.settings import maybe_draw_settings_schedule
 from ipchain.simulation.refounding import Refoundings
 
 MOST_SEEDS = 2_000
@@ -30,7 +30,7 @@ MUTANTS = (
 
 def first_seed(seeds):
     """The first of these seeds in which `ipchain fuzz` changes a setting and a check breaks, and the checks."""
-    schedules = filter(None, (sometimes_with_settings("hub", seed) for seed in seeds))
+    schedules = filter(None, (maybe_draw_settings_schedule("hub", seed) for seed in seeds))
     return next(((one.seed, broken) for one in schedules if (broken := play(one).broken)), None)
 
 

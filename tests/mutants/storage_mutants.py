@@ -85,7 +85,7 @@ MUTANTS = (
         "a broken record is accepted",
         "tendermint",
         DAMAGE,
-        put(seals, "_sound", _whole_if_it_is_there),
+        put(seals, "_verify_record", _whole_if_it_is_there),
         judge="damage",
     ),
 )

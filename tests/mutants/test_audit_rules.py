@@ -29,7 +29,7 @@ from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.experiment.runner import run
 from ipchain.scenario.sections.faults import DiskFault, Fault
 from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import drawn, drawn_history
+from ipchain.search.fuzz.schedule import draw_history_schedule, draw_schedule
 from ipchain.trace.events import AuditBegan, RuleBroken
 
 MOST_SEEDS = 40
@@ -94,7 +94,7 @@ def unbroken_rules(model, patches):
     patches.setattr(AuditedCore, "_audit", audit_copies)
     wanted = rules_of(model) - BY_MUTANTS.keys()
     for seed in range(MOST_SEEDS):
-        assert play(drawn(model, seed)).broken == ()
+        assert play(draw_schedule(model, seed)).broken == ()
         if wanted <= broken:
             break
         tried.clear()
@@ -112,7 +112,7 @@ def test_every_rule_is_broken_by_a_wrong_step(model, monkeypatch):
 @pytest.mark.parametrize("rule", BY_MUTANTS)
 def test_a_rule_about_several_steps_is_broken_by_a_planted_mistake(rule, monkeypatch):
     BY_MUTANTS[rule](monkeypatch)
-    draw = drawn_history if "removed" in rule else drawn
+    draw = draw_history_schedule if "removed" in rule else draw_schedule
     schedules = (draw(rule.partition(".")[0], seed) for seed in range(MOST_SEEDS))
     fitting = (one for one in schedules if "change" not in rule or len(one.consensus.members) < len(one.offices))
 
@@ -125,14 +125,14 @@ def test_an_office_that_halts_to_stay_safe_has_broken_the_rules(monkeypatch):
 
     monkeypatch.setattr(SafetyKernel, "sign", refuses)
 
-    kinds = {breach.check: breach.kind for breach in play(drawn("pbft", 1)).breaches}
+    kinds = {breach.check: breach.kind for breach in play(draw_schedule("pbft", 1)).breaches}
 
     assert kinds["messages-keep-rules"][0].endswith("audit.halted")
 
 
 @pytest.mark.slow
 def test_an_audit_changes_nothing_and_is_not_tested_where_a_disk_loses_data():
-    audited = drawn("raft", 0)
+    audited = draw_schedule("raft", 0)
     plain = replace(audited, expect=tuple(one for one in audited.expect if one.id != "messages-keep-rules"))
     lost = Fault("lost", "disk", DiskFault((audited.offices[0].code,), "lose-last-writes"), 0, None, 1_000, "", 0)
 
@@ -143,7 +143,7 @@ def test_an_audit_changes_nothing_and_is_not_tested_where_a_disk_loses_data():
 
 @pytest.mark.slow
 def test_a_pbft_primary_that_fetched_the_rest_of_its_epoch_proposes_nothing_for_those_places():
-    assert play(drawn("pbft", 90, draw=6)).broken == ()
+    assert play(draw_schedule("pbft", 90, draw=6)).broken == ()
 
 
 STATEMENTS = [
@@ -158,10 +158,10 @@ STATEMENTS = [
 @pytest.mark.slow
 @pytest.mark.parametrize(("model", "function"), STATEMENTS)
 def test_other_signed_bytes_with_the_same_meaning_raise_no_alarm(model, function, monkeypatch):
-    play(drawn(model, 1))  # imports every module that the patch must reach
+    play(draw_schedule(model, 1))  # imports every module that the patch must reach
     everywhere(f"ipchain.consensus.{model}", function, lambda old: lambda *about: b"v2" + old(*about))(monkeypatch)
 
-    played = play(drawn(model, 1))
+    played = play(draw_schedule(model, 1))
 
     assert (played.broken, "messages-keep-rules" in played.tested) == ((), True)
 
@@ -178,4 +178,4 @@ def test_other_signed_bytes_with_the_same_meaning_raise_no_alarm(model, function
 def test_signed_bytes_that_leave_out_a_field_are_an_alarm(leaving_out, monkeypatch):
     everywhere("ipchain.consensus.tendermint", "vote_statement", leaving_out)(monkeypatch)
 
-    assert any("signature-has-one-meaning" in one.observed for one in play(drawn("tendermint", 1)).breaches)
+    assert any("signature-has-one-meaning" in one.observed for one in play(draw_schedule("tendermint", 1)).breaches)

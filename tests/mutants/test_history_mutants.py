@@ -7,7 +7,7 @@ from history_mutants import MOST_SEEDS, MUTANTS, first_finding
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.fuzz.schedule import drawn, drawn_history, sometimes_with_history
+from ipchain.search.fuzz.schedule import draw_history_schedule, draw_schedule, maybe_draw_history_schedule
 
 LOST_DISK = "an office loses its disk and catches up under the same leader"
 
@@ -27,7 +27,7 @@ SITUATIONS = {
 
 
 def seeds_with_history(model):
-    return (seed for seed in range(MOST_SEEDS) if sometimes_with_history(model, seed, liars=False))
+    return (seed for seed in range(MOST_SEEDS) if maybe_draw_history_schedule(model, seed, liars=False))
 
 
 @pytest.mark.slow
@@ -70,7 +70,7 @@ def test_histories_reach_their_situations_without_an_alarm(model):
 @pytest.mark.slow
 def test_a_history_written_as_a_file_leaves_the_same_trace(tmp_path):
     models = ("raft", "hotstuff", "tendermint")
-    schedules = (drawn_history(model, seed) for model in models for seed in range(20))
+    schedules = (draw_history_schedule(model, seed) for model in models for seed in range(20))
     by_start = {(one.faults[0].kind, one.steps[0].verb): one for one in schedules}
 
     assert len(by_start) >= 5
@@ -82,7 +82,7 @@ def test_a_history_written_as_a_file_leaves_the_same_trace(tmp_path):
 
 @pytest.mark.parametrize("seed", [37, 41])
 def test_a_new_store_needs_no_block_where_every_office_must_sign_in_turn(seed):
-    schedule = drawn_history("authority", seed, draw=6)
+    schedule = draw_history_schedule("authority", seed, draw=6)
 
     assert (schedule.consensus.settings.spacing, schedule.steps[0].verb) == (1, "new-store")
     assert play(schedule).broken == ()
@@ -91,5 +91,5 @@ def test_a_new_store_needs_no_block_where_every_office_must_sign_in_turn(seed):
 def test_the_second_draw_has_no_history():
     seed = next(seeds_with_history("raft"))
 
-    assert schedule_of("raft", seed, draw=2) == drawn("raft", seed, draw=2)
-    assert schedule_of("raft", seed) == drawn_history("raft", seed)
+    assert schedule_of("raft", seed, draw=2) == draw_schedule("raft", seed, draw=2)
+    assert schedule_of("raft", seed) == draw_history_schedule("raft", seed)

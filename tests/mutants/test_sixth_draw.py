@@ -8,8 +8,8 @@ from ipchain.rights import challenges
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.search.fuzz.campaign import play, play_for, schedule_of
-from ipchain.search.fuzz.law import events_of
-from ipchain.search.fuzz.schedule import drawn_story, sometimes_with_leader_changes
+from ipchain.search.fuzz.law import execute_story
+from ipchain.search.fuzz.schedule import draw_story_schedule, maybe_draw_leader_change_schedule
 from ipchain.trace import EntryExecuted
 
 pytestmark = pytest.mark.slow
@@ -38,16 +38,23 @@ def test_a_restart_that_forgets_the_view_of_a_timeout_certificate_is_found():
 @pytest.mark.parametrize("target", ["law", "hub"])
 def test_use_that_counts_at_another_office_is_found(target):
     assert "register-rules" in found_in(
-        target, edited(challenges._uses_that_count, "use.office == challenge.office and ", "")
+        target, edited(challenges._list_relevant_uses, "use.office == challenge.office and ", "")
     )
 
 
 def test_use_by_a_licensee_of_another_territory_is_found():
-    assert "register-rules" in found_in("law", edited(challenges.use, " and case.office in licence.territory", ""))
+    assert "register-rules" in found_in(
+        "law", edited(challenges.record_use, " and case.office in licence.territory", "")
+    )
 
 
 def test_parties_without_title_try_every_dealing():
-    entries = (one for seed in range(60) for one in events_of(drawn_story(seed, 6)) if isinstance(one, EntryExecuted))
+    entries = (
+        one
+        for seed in range(60)
+        for one in execute_story(draw_story_schedule(seed, 6))
+        if isinstance(one, EntryExecuted)
+    )
     refused = {one.verb for one in entries if (one.right, one.reason) == ("spread", "not-owner")}
 
     assert refused >= {"assign", "license", "pledge", "surrender", "use"}
@@ -55,7 +62,7 @@ def test_parties_without_title_try_every_dealing():
 
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
 def test_changes_of_leader_hold_and_repeat_from_their_file(model):
-    schedule = next(filter(None, (sometimes_with_leader_changes(model, seed) for seed in range(100))))
+    schedule = next(filter(None, (maybe_draw_leader_change_schedule(model, seed) for seed in range(100))))
     written, problems = parse(dump_resolved_yaml(schedule), schedule.name)
 
     assert written is not None, problems

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from ipchain.node.broker.address import AUTHORITY, Credentials
-from ipchain.node.broker.certificates import CERTIFICATE_LASTS, Authority
+from ipchain.node.broker.certificates import CERTIFICATE_LIFETIME, Authority
 
 
 @dataclass(frozen=True)
@@ -40,7 +40,9 @@ def of_another_authority(network, folder):
 
 
 def expired(network, folder):
-    Authority(network / "authority").for_office(folder, "EM", datetime.now(UTC) - CERTIFICATE_LASTS - timedelta(days=1))
+    Authority(network / "authority").for_office(
+        folder, "EM", datetime.now(UTC) - CERTIFICATE_LIFETIME - timedelta(days=1)
+    )
     return Credentials(folder)
 
 

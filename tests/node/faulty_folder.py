@@ -12,19 +12,19 @@ from weakref import WeakValueDictionary
 import apsw
 from faulty_disk import FaultyDisk, File, PowerCut
 
-from ipchain.node.storage.database import DatabaseFault, Trouble
+from ipchain.node.storage.database import DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.folder import FolderLocked
 
 VFS_NAME = "faulty"
 NO_CHECKPOINT_ON_CLOSE = apsw.SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE
 
 TROUBLES = {
-    apsw.FullError: Trouble.FULL,
-    apsw.CorruptError: Trouble.MALFORMED,
-    apsw.NotADBError: Trouble.MALFORMED,
-    apsw.FormatError: Trouble.MALFORMED,
-    apsw.BusyError: Trouble.BUSY,
-    apsw.LockedError: Trouble.BUSY,
+    apsw.FullError: DatabaseFaultKind.FULL,
+    apsw.CorruptError: DatabaseFaultKind.MALFORMED,
+    apsw.NotADBError: DatabaseFaultKind.MALFORMED,
+    apsw.FormatError: DatabaseFaultKind.MALFORMED,
+    apsw.BusyError: DatabaseFaultKind.BUSY,
+    apsw.LockedError: DatabaseFaultKind.BUSY,
 }
 
 
@@ -167,7 +167,7 @@ class _Translated:
         if self.disk.off:
             raise PowerCut from None
         if isinstance(error, apsw.Error):
-            trouble = TROUBLES.get(type(error), Trouble.FAILED)
+            trouble = TROUBLES.get(type(error), DatabaseFaultKind.FAILED)
             raise DatabaseFault(trouble, f"{type(error).__name__}: {error}") from error
 
 

@@ -11,7 +11,7 @@ from ipchain.names import PartyId, RightId
 from ipchain.node.broker.server import running_broker
 from ipchain.node.config import NodeConfig
 from ipchain.node.control_client import connect
-from ipchain.node.keys import consortium_of, make_keys, open_cipher, open_signer, write_consortium
+from ipchain.node.keys import build_consortium, make_keys, open_cipher, open_signer, write_consortium
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.start import run_node
@@ -63,7 +63,7 @@ class NodeNetwork:
         self.tasks = {}
         self.running = {}
         cards = {one: make_keys(folder / "keys" / one, NETWORK, one, None).keys for one in self.offices}
-        self.consortium = consortium_of(NETWORK, scenario, cards)
+        self.consortium = build_consortium(NETWORK, scenario, cards)
         write_consortium(folder / "consortium.yaml", self.consortium)
 
     def data(self, office):

@@ -108,19 +108,19 @@ def names_read_from_memory():
         if "ledger.db" in place.names():
             place.sync = lambda: delattr(place, "sync")  # once: the next thing that `open_store` does
 
-    with patch.object(opening.room, "take", take):
+    with patch.object(opening.room, "ensure_reserve", take):
         yield
 
 
 @contextmanager
 def nothing_witnessed_on_open():
-    honest = opening._hand_out
+    honest = opening._build_opened_store
 
     def quiet(*given):
         with patch.object(Witness, "write", lambda *_given: None):
             return honest(*given)
 
-    with patch.object(opening, "_hand_out", quiet):
+    with patch.object(opening, "_build_opened_store", quiet):
         yield
 
 
@@ -131,7 +131,7 @@ def chain_not_checked():
     def gullible(here, before):
         return here.kept.chain if here.kept is not None and here.written is not None else None
 
-    with patch.object(seals, "_sound", gullible):
+    with patch.object(seals, "_verify_record", gullible):
         yield
 
 

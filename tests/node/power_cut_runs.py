@@ -24,7 +24,7 @@ from faulty_folder import home
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.node.storage.witness import statement
+from ipchain.node.storage.witness import parse_witness
 from ipchain.recovery.diagnosis import StoreRefused, StoreState
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.record_kinds import StoredRecord
@@ -170,7 +170,7 @@ class _Lives:
         self._check_witness(opened.store)
 
     def _check_witness(self, store):
-        said = statement(IDENTITY.genesis, self.disk.durable(WITNESS))
+        said = parse_witness(IDENTITY.genesis, self.disk.durable(WITNESS))
         if said.newest is None or said.newest.place != store.last:
             self._violated(f"spoke of {store.last}, but the medium has {said.newest}")
 
@@ -187,7 +187,7 @@ class _Lives:
         self.tally.cuts += 1
         self.tally.hit[self.disk.log[-1][0]] += 1
         self.disk = self.disk.after_power_cut(self.rng)
-        said = statement(IDENTITY.genesis, self.disk.durable(WITNESS))
+        said = parse_witness(IDENTITY.genesis, self.disk.durable(WITNESS))
         if self.known and (said.newest is None or said.newest.place < len(self.known)):
             self._violated(f"spoke of {len(self.known)}, but after the cut the medium has {said.newest}")
 

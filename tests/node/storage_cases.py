@@ -10,12 +10,17 @@ from faulty_folder import Folder, home
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.record_kinds import StoredRecord, stored
+from ipchain.recovery.record_kinds import StoredRecord, encode_for_store
 from ipchain.simulation.world import SimulatedWorld
 
 IDENTITY = StoreIdentity("test", "EM", b"k" * 32)
@@ -29,14 +34,14 @@ SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}
 @cache
 def real_records(model):
     """What one office of a short simulated run has persisted, as records of a store."""
-    offices = office_codes(4)
-    load = filings(Fraction(2), offices, 0, 8 * SECOND)
-    scenario = generated_scenario(
-        SETTINGS[model], offices, uniform_network(5 * MILLISECOND), seed=1, duration_us=20 * SECOND, load=(load,)
+    offices = generate_office_codes(4)
+    load = build_filing_load(Fraction(2), offices, 0, 8 * SECOND)
+    scenario = generate_scenario(
+        SETTINGS[model], offices, build_uniform_network(5 * MILLISECOND), seed=1, duration_us=20 * SECOND, load=(load,)
     )
     world = SimulatedWorld(scenario)
     world.run()
-    return tuple(stored(record) for record in world.hosts[offices[1]].disk.durable)
+    return tuple(encode_for_store(record) for record in world.hosts[offices[1]].disk.durable)
 
 
 def made_records(count, seed=0, sizes=(20, 60, 300)):

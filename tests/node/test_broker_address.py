@@ -1,7 +1,7 @@
 import pytest
 
 from ipchain.errors import UsageError
-from ipchain.node.broker.address import BrokerAddress, broker_address
+from ipchain.node.broker.address import BrokerAddress, parse_broker_address
 
 
 @pytest.mark.parametrize(
@@ -17,8 +17,8 @@ from ipchain.node.broker.address import BrokerAddress, broker_address
     ],
 )
 def test_an_address_is_read_and_written_alike(text, address):
-    assert broker_address(text) == address
-    assert broker_address(str(address)) == address
+    assert parse_broker_address(text) == address
+    assert parse_broker_address(str(address)) == address
 
 
 @pytest.mark.parametrize(
@@ -28,10 +28,10 @@ def test_an_address_is_read_and_written_alike(text, address):
 )  # fmt: skip
 def test_what_is_no_address_is_answered_with_an_example(text):
     with pytest.raises(UsageError, match=r"mqtts://broker\.example:8883"):
-        broker_address(text)
+        parse_broker_address(text)
 
 
 @pytest.mark.parametrize("text", ["mqtt://broker.example", "mqtt://10.0.0.1:1883", "mqtt://localhost.example"])
 def test_an_open_broker_elsewhere_is_refused(text):
     with pytest.raises(UsageError, match="open to everybody"):
-        broker_address(text)
+        parse_broker_address(text)

@@ -14,9 +14,9 @@ from ipchain.errors import UsageError
 from ipchain.node.broker import process
 from ipchain.node.broker.errors import BrokerMissing, BrokerRefused, ConnectFailed, PortTaken
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.node.broker.plan import Plan
+from ipchain.node.broker.plan import BrokerPlan
 from ipchain.node.broker.probe import probe
-from ipchain.node.broker.program import PREFERENCE, Make, Program, find_program
+from ipchain.node.broker.program import PREFERENCE_VARIABLE, BrokerProgram, Make, find_program
 from ipchain.node.broker.server import RunningBroker, running_broker
 
 OFFICES = ("EM", "RU", "AU")
@@ -56,16 +56,16 @@ def test_a_killed_broker_comes_back_on_the_same_port(make, secured, tmp_path):
 
 def test_mosquitto_comes_before_nats_where_both_are_installed(monkeypatch):
     require("mosquitto")
-    monkeypatch.delenv(PREFERENCE, raising=False)
+    monkeypatch.delenv(PREFERENCE_VARIABLE, raising=False)
 
     assert find_program().make is Make.MOSQUITTO
 
 
 def test_the_variable_chooses_the_broker_unless_one_is_named(monkeypatch):
-    monkeypatch.setenv(PREFERENCE, "nats")
+    monkeypatch.setenv(PREFERENCE_VARIABLE, "nats")
     assert find_program().make is Make.NATS
 
-    monkeypatch.setenv(PREFERENCE, "rabbit")
+    monkeypatch.setenv(PREFERENCE_VARIABLE, "rabbit")
     assert find_program(Make.NATS).make is Make.NATS
     with pytest.raises(UsageError, match='"rabbit"; set it to mosquitto or nats'):
         find_program()
@@ -80,7 +80,7 @@ def test_the_variable_chooses_the_broker_unless_one_is_named(monkeypatch):
     ],
 )
 def test_the_advice_names_only_brokers_that_are_missing(monkeypatch, wanted, advice):
-    monkeypatch.delenv(PREFERENCE, raising=False)
+    monkeypatch.delenv(PREFERENCE_VARIABLE, raising=False)
     monkeypatch.setattr(shutil, "which", lambda *_, **__: None)
 
     with pytest.raises(BrokerMissing, match=advice):
@@ -89,7 +89,7 @@ def test_the_advice_names_only_brokers_that_are_missing(monkeypatch, wanted, adv
 
 def test_a_port_that_another_program_has_is_named(make, tmp_path):
     with running_broker(tmp_path / "one", "demo", OFFICES) as first:
-        plan = Plan("demo", OFFICES, secured=False)
+        plan = BrokerPlan("demo", OFFICES, secured=False)
         second = RunningBroker(find_program(make), plan, tmp_path / "two", first.port)
 
         with pytest.raises(PortTaken, match=f"port {first.port} of 127.0.0.1 is taken .* --port"):
@@ -104,7 +104,7 @@ def test_a_broker_that_ends_at_once_is_quoted(tmp_path):
     broken.write_text("#!/bin/sh\necho 'no such library'\nexit 1\n")
     broken.chmod(0o700)
     broker = RunningBroker(
-        Program(Make.MOSQUITTO, broken), Plan("demo", OFFICES, secured=False), tmp_path / "network", 1
+        BrokerProgram(Make.MOSQUITTO, broken), BrokerPlan("demo", OFFICES, secured=False), tmp_path / "network", 1
     )
 
     with pytest.raises(BrokerRefused, match=r"ended at once: no such library; its whole log is .*broker\.log"):
@@ -161,9 +161,9 @@ def test_a_process_that_does_not_listen_is_ended_all_the_same(tmp_path):
 @pytest.mark.parametrize("network", ["", "two words", "Demo", "a.b", "a/b", "a+", "#", "-a", "x" * 65, "é"])
 def test_a_network_cannot_be_named_so_that_its_topics_mean_something_else(network):
     with pytest.raises(UsageError, match="small letters, digits and hyphens"):
-        Plan(network, OFFICES)
+        BrokerPlan(network, OFFICES)
 
 
 def test_a_broker_without_certificates_stays_on_this_computer():
     with pytest.raises(UsageError, match="open to everybody"):
-        Plan("demo", OFFICES, address="0.0.0.0", secured=False)
+        BrokerPlan("demo", OFFICES, address="0.0.0.0", secured=False)

@@ -8,13 +8,13 @@ from key_fixtures import NETWORK, cards_of, consortium_in
 
 from ipchain.errors import UsageError
 from ipchain.identity.office_signer import PublicKeys
-from ipchain.node.keys import KeyRefused, consortium_of, make_keys, open_signer, read_card
+from ipchain.node.keys import KeyRefused, build_consortium, make_keys, open_signer, read_card
 from ipchain.node.keys import read_consortium as read
 from ipchain.node.keys import write_consortium as write
 from ipchain.problems import ScenarioError
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.office_setup import office_configs
+from ipchain.scenario_driver.office_setup import build_office_configs
 
 
 @pytest.fixture(scope="module")
@@ -50,7 +50,7 @@ def fits_a_consortium_file(scenario):
 
 @pytest.mark.slow
 def test_every_shipped_scenario_travels_in_the_file():
-    scenarios = [load(name, seed=77) for name, _ in shipped_scenarios()]
+    scenarios = [load(name, seed=77) for name, _ in list_shipped_scenarios()]
     scenarios = list(filter(fits_a_consortium_file, scenarios))
     assert len(scenarios) > 30
 
@@ -59,7 +59,7 @@ def test_every_shipped_scenario_travels_in_the_file():
             office.code: PublicKeys(*(bytes([index, role]) * 16 for role in range(4)))
             for index, office in enumerate(scenario.offices)
         }
-        carried = consortium_of(NETWORK, scenario, keys).scenario
+        carried = build_consortium(NETWORK, scenario, keys).scenario
 
         for field in ("name", "seed", "offices", "law", "network", "consensus"):
             assert getattr(carried, field) == getattr(scenario, field), (scenario.name, field)
@@ -70,7 +70,7 @@ def test_offices_are_furnished_from_the_file_alone(room):
     hands = {
         office: open_signer(folder / office, consortium, office, None, test_keys=True) for office in ("AU", "EM", "RU")
     }
-    made = office_configs(consortium.scenario, hands, consortium.verifier(), None)
+    made = build_office_configs(consortium.scenario, hands, consortium.verifier(), None)
 
     assert made["EM"].verifier.verify("AU", "transaction", b"said", made["AU"].signer.sign("transaction", b"said"))
 
@@ -167,13 +167,13 @@ def test_offices_and_cards_must_match(tmp_path):
     members = {card.office: card.keys for card in cards_of(tmp_path, scenario)}
 
     with pytest.raises(UsageError, match="the office AU, whose public keys are missing"):
-        consortium_of(NETWORK, scenario, {office: keys for office, keys in members.items() if office != "AU"})
+        build_consortium(NETWORK, scenario, {office: keys for office, keys in members.items() if office != "AU"})
     with pytest.raises(UsageError, match="US is not a member of 'cable-cut'"):
-        consortium_of(NETWORK, scenario, members | {"US": members["AU"]})
+        build_consortium(NETWORK, scenario, members | {"US": members["AU"]})
     with pytest.raises(UsageError, match="no name for a network"):
-        consortium_of("simulated/cable-cut", scenario, members)
+        build_consortium("simulated/cable-cut", scenario, members)
     with pytest.raises(UsageError, match="is a comparison"):
-        consortium_of(NETWORK, load("raft-and-pbft"), members)
+        build_consortium(NETWORK, load("raft-and-pbft"), members)
 
 
 def test_a_card_with_one_changed_digit_is_refused(tmp_path):

@@ -15,22 +15,22 @@ from ipchain.node.clock import RunClock
 from ipchain.node.control_client import OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import (
     LENGTH_BYTES,
-    MOST_ASKED_BYTES,
+    MAX_REQUEST_BYTES,
     Answered,
     EndShown,
     HandIn,
     Happened,
     Refused,
     RequestAccepted,
+    ServerMessage,
     ShowEnd,
     Spoke,
     StatusQuery,
-    Told,
     WantRight,
-    frame,
+    encode_frame,
     unpacked,
 )
-from ipchain.node.control_server import NAME, ControlServer, short_address
+from ipchain.node.control_server import SOCKET_NAME, ControlServer, short_address
 from ipchain.node.node import Node
 from ipchain.office.queries import UNKNOWN_RIGHT, CertificateCheck, CertificateQuery, RightQuery
 from ipchain.office.state import encode_request
@@ -163,7 +163,7 @@ def test_filings_blocks_and_pages_are_the_same_after_a_restart(alone):
 
 
 def test_the_socket_is_for_the_owner_alone_and_goes_with_the_office(alone):
-    path = alone.data("EM") / NAME
+    path = alone.data("EM") / SOCKET_NAME
 
     async def play():
         async with alone.run_in_process("EM"):
@@ -177,13 +177,15 @@ def test_the_socket_is_for_the_owner_alone_and_goes_with_the_office(alone):
 
 
 def test_who_cannot_be_understood_is_told_so_and_shown_out(alone):
-    unreadable = (b"\x00\x00\x00\x03abc", b"\x00\x00\x00\x02\x91\x63", frame(StatusQuery("one")))
-    said = {(MOST_ASKED_BYTES + 1).to_bytes(4, "big"): "too-long"} | dict.fromkeys(unreadable, "unreadable")
+    unreadable = (b"\x00\x00\x00\x03abc", b"\x00\x00\x00\x02\x91\x63", encode_frame(StatusQuery("one")))
+    said = {(MAX_REQUEST_BYTES + 1).to_bytes(4, "big"): "too-long"} | dict.fromkeys(unreadable, "unreadable")
 
     async def play():
         async with alone.run_in_process("EM"), alone.client("EM") as em:
             for raw, reason in said.items():
-                refused = msgpack.decode((await spoken(alone.data("EM") / NAME, raw))[LENGTH_BYTES:], type=Told)
+                refused = msgpack.decode(
+                    (await spoken(alone.data("EM") / SOCKET_NAME, raw))[LENGTH_BYTES:], type=ServerMessage
+                )
                 assert isinstance(refused, Refused)
                 assert refused.reason == reason
             assert (await em.standing()).office == "EM", "the others are served as before"
@@ -229,7 +231,7 @@ def test_a_client_that_comes_as_the_socket_closes_is_not_left_waiting(tmp_path, 
     async def play(client):
         server = ControlServer(SimpleNamespace(fail=pytest.fail), tmp_path)
         await server.open()
-        with short_address(tmp_path / NAME) as address:
+        with short_address(tmp_path / SOCKET_NAME) as address:
             client.connect(address)
         for _ in range(turns):
             await asyncio.sleep(0)

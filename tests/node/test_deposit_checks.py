@@ -21,8 +21,8 @@ from ipchain.identity.confidential import DepositContents, Opening
 from ipchain.node import deposit_checks
 from ipchain.node.deposit_checks import DepositChecks
 from ipchain.node.node import Node
-from ipchain.node.presence import data_option
-from ipchain.node.status_page import ailment
+from ipchain.node.presence import format_data_option
+from ipchain.node.status_page import describe_health_problem
 from ipchain.node.storage import vault
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import create_store, open_store, restore_store
@@ -75,10 +75,10 @@ class Desk:
 
             async def has_begun():
                 status = await client.standing()
-                return ailment(status) == status.deposits
+                return describe_health_problem(status) == status.deposits
 
             await until(has_begun)
-            return ailment(await client.standing())
+            return describe_health_problem(await client.standing())
 
     async def deposit(self, options=f"--code {CODE}"):
         await self.health("EM")
@@ -186,7 +186,7 @@ async def test_a_backup_does_not_pass_a_damaged_access_code_off_as_whole(desk):
 @pytest.mark.slow
 @pytest.mark.asyncio
 async def test_an_office_that_catches_up_refuses_a_backup_and_then_checks_all_new_deposits(desk, monkeypatch):
-    monkeypatch.setattr(deposit_checks, "CHECKS_A_TICK", 0)
+    monkeypatch.setattr(deposit_checks, "CHECKS_PER_TICK", 0)
     async with desk.network.run_in_process("EM") as node:
         await desk.deposit()
         await desk.at("EM", "node backup EM good.db")
@@ -204,8 +204,8 @@ def test_advice_names_the_folder_of_a_default_network_that_lies_elsewhere(tmp_pa
     monkeypatch.chdir(tmp_path)
     inside = Path("network/offices/EM/data")
 
-    assert data_option("EM", inside) == data_option("EM", tmp_path / inside) == ""
-    assert shlex.split(data_option("EM", "my pilot" / inside)) == ["--data", str(tmp_path / "my pilot" / inside)]
+    assert format_data_option("EM", inside) == format_data_option("EM", tmp_path / inside) == ""
+    assert shlex.split(format_data_option("EM", "my pilot" / inside)) == ["--data", str(tmp_path / "my pilot" / inside)]
 
 
 def restored(folder, deposits, ledger_bytes=0):
@@ -219,9 +219,9 @@ def restored(folder, deposits, ledger_bytes=0):
         backup.execute("PRAGMA secure_delete=OFF")
         for number in range(2 * deposits):
             key, held = ("EM", f"d{number}"), DepositContents(Opening("canary " * (1 + number * 37 % 280), bytes(32)))
-            backup.execute("INSERT INTO facts VALUES (?, ?)", (vault._name_of(key), encode((key, held))))
+            backup.execute("INSERT INTO facts VALUES (?, ?)", (vault._derive_file_name(key), encode((key, held))))
         for number in range(deposits, 2 * deposits):
-            backup.execute("DELETE FROM facts WHERE name = ?", (vault._name_of(("EM", f"d{number}")),))
+            backup.execute("DELETE FROM facts WHERE name = ?", (vault._derive_file_name(("EM", f"d{number}")),))
     restore_store(folder / "copy.db", folder / "again", IDENTITY, limits=LIMITS)
     return folder / "again"
 

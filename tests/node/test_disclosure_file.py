@@ -15,13 +15,13 @@ from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.identity.confidential import Opening
 from ipchain.ledger.transaction import Transaction, sign
-from ipchain.node.disclosure_file import file_of, judged, shown_in
+from ipchain.node.disclosure_file import encode_disclosure_file, parse_disclosure_file, verify_disclosure
 from ipchain.node.keys import open_cipher, open_signer
-from ipchain.office.confidential_request import confidential_request, sealed
+from ipchain.office.confidential_request import confidential_request, seal_confidential_request
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import RightQuery
 from ipchain.office.state import encode_request
-from ipchain.rights.confidential_action import confidential_contents_of
+from ipchain.rights.confidential_action import find_confidential_contents
 
 TEXT = "Royalty: 4 % of net sales"
 DAY = datetime.now(UTC).date()
@@ -35,10 +35,12 @@ def made(tmp_path_factory):
     cipher, hand = (
         opened(folder / "EM", consortium, "EM", None, test_keys=True) for opened in (open_cipher, open_signer)
     )
-    kind, payload = encode_request(sealed(confidential_request(mark(1), ("EM", "RU"), TEXT), "step", cipher))
+    kind, payload = encode_request(
+        seal_confidential_request(confidential_request(mark(1), ("EM", "RU"), TEXT), "step", cipher)
+    )
     entry = sign(Transaction("EM", 1, DAY.toordinal(), "step", kind, payload), hand)
     reader = open_cipher(folder / "RU", consortium, "RU", None, test_keys=True)
-    letter = confidential_contents_of(entry)
+    letter = find_confidential_contents(entry)
     return consortium, Disclosure(entry, reader.open(letter.about, letter.contents))
 
 
@@ -46,8 +48,8 @@ def test_a_text_proves_itself_by_the_file_and_the_public_keys_alone(made):
     consortium, shown = made
 
     assert shown.opening.text == TEXT
-    assert shown_in(file_of(shown), "x") == shown
-    assert judged(shown_in(file_of(shown), "x"), consortium) == "as-entered"
+    assert parse_disclosure_file(encode_disclosure_file(shown), "x") == shown
+    assert verify_disclosure(parse_disclosure_file(encode_disclosure_file(shown), "x"), consortium) == "as-entered"
 
 
 def test_whatever_is_changed_is_found(made, tmp_path):
@@ -55,10 +57,13 @@ def test_whatever_is_changed_is_found(made, tmp_path):
     other = changed(shown, opening=Opening("Royalty: 2 % of net sales", shown.opening.salt))
     forged = changed(shown, entry=changed(shown.entry, signature=bytes(64)))
 
-    assert judged(other, consortium) == "another-text"
-    assert judged(forged, consortium) == "not-signed"
-    assert judged(shown, replace(consortium, members=consortium_in(tmp_path).members)) == "not-signed"
-    assert judged(changed(shown, entry=changed(shown.entry, body=made_plain(shown))), consortium) == "no-contents"
+    assert verify_disclosure(other, consortium) == "another-text"
+    assert verify_disclosure(forged, consortium) == "not-signed"
+    assert verify_disclosure(shown, replace(consortium, members=consortium_in(tmp_path).members)) == "not-signed"
+    assert (
+        verify_disclosure(changed(shown, entry=changed(shown.entry, body=made_plain(shown))), consortium)
+        == "no-contents"
+    )
 
 
 def made_plain(shown):
@@ -69,7 +74,7 @@ def made_plain(shown):
 @pytest.mark.parametrize("raw", [b"", b"{}", b"[1]", b'{"schema": "ipchain.disclosure/1"}', b"\xff"])
 def test_another_file_is_refused_in_words(raw):
     with pytest.raises(UsageError, match="is no file that"):
-        shown_in(raw, "x")
+        parse_disclosure_file(raw, "x")
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ import pytest
 from node_network import mark, open_network, until
 
 from ipchain.governance.motions import Ballot, Motion, Upgrade
-from ipchain.ledger.transaction import endorsements_of
+from ipchain.ledger.transaction import get_endorsements
 from ipchain.names import DAY
 from ipchain.node import endorsing
 from ipchain.node.control_client import RequestRefused
@@ -29,7 +29,7 @@ async def signatures(network, client, reference, request, office="EM"):
     assert there.outcome(reference) == ""
     blocks = (there.decisions.decision(height)[0] for height in range(1, there.height + 1))
     (entry,) = (one.content for batch in blocks for one in batch.entries if one.content.reference == reference)
-    return 1 + len(endorsements_of(entry))
+    return 1 + len(get_endorsements(entry))
 
 
 @pytest.mark.slow
@@ -46,7 +46,7 @@ async def test_an_office_gathers_as_many_signatures_as_the_next_block_needs(tmp_
             await signatures(network, au, "au", Ballot("three", "yes"), "AU")
             await signatures(network, em, "em", Ballot("three", "yes"))
             secret = confidential_request(mark(2), ("AU",), "terms")
-            monkeypatch.setattr(endorsing, "PATIENCE_TICKS", 2)
+            monkeypatch.setattr(endorsing, "TIMEOUT_TICKS", 2)
             with pytest.raises(RequestRefused, match=r"no answer from.* RU"):
                 await em.hand_in(TODAY, "secret", secret)
             monkeypatch.undo()

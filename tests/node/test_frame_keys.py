@@ -2,14 +2,14 @@
 
 import pytest
 
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, signature_of
-from ipchain.identity.key_history import first_keys
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_history import build_initial_key_history
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer, simulated_seed
 from ipchain.identity.office_signer import MembersVerifier, OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, ConsensusVerifier, KeysUsed
+from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, ConsensusVerifier, KeyRecordingVerifier
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.node.wire.frame_keys import FrameSigner, FrameVerifier
 
@@ -29,7 +29,7 @@ class Place:
     """EM's signers and a peer's verifiers, over one ledger."""
 
     def __init__(self, *, holds_new=True, entered=b""):
-        began = first_keys(NETWORK, {EM: PublicKeys(*(key(role) for role in KeyRole))})
+        began = build_initial_key_history(NETWORK, {EM: PublicKeys(*(key(role) for role in KeyRole))})
         self.book = KeyRegistry(began, next_epoch=lambda height: height + 2)
         hand = OfficeSigner(EM, NETWORK, secret(), secret(KeyRole.EVENT))
         ring = KeyRing(hand)
@@ -40,7 +40,7 @@ class Place:
         self.speaks, self.believes = FrameSigner(hand, ring, self.book, entered), FrameVerifier(members, self.book)
 
     def enter(self, change, height, *by):
-        signed = SignedChange(change, **{f"by_{name}": signature_of(change, NETWORK, EM, one) for name, one in by})
+        signed = SignedChange(change, **{f"by_{name}": sign_key_change(change, NETWORK, EM, one) for name, one in by})
         history, reason = self.book.judge(signed, height)
         assert not reason
         self.book.take(history, signed, height)
@@ -101,8 +101,8 @@ def test_an_office_that_was_away_speaks_under_the_key_that_it_was_told_of():
     half_way = Place(entered=key(number=1))
     half_way.rotate(3, by="recovery")
     assert half_way.speaks.sign("frame", b"said") == said, "on its own ledger the old key still votes"
-    assert not KeysUsed(behind.members, behind.book).verify(EM, "frame", b"said", said)
-    assert KeysUsed(behind.members, behind.book, key(number=1)).verify(EM, "frame", b"said", said)
+    assert not KeyRecordingVerifier(behind.members, behind.book).verify(EM, "frame", b"said", said)
+    assert KeyRecordingVerifier(behind.members, behind.book, key(number=1)).verify(EM, "frame", b"said", said)
 
 
 def test_an_office_without_any_key_signs_nothing():

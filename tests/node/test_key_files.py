@@ -11,23 +11,32 @@ import pytest
 from key_fixtures import NETWORK, PASSPHRASE
 
 from ipchain.errors import UsageError
-from ipchain.identity.did import did_of
+from ipchain.identity.did import format_did
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys import KeyRefused, make_keys, read_card
-from ipchain.node.keys.key_file import LEAST, MODERATE, Cost, Label, opened, public_half, sealed, unsealed
-from ipchain.node.keys.key_store import FILES, open_key
+from ipchain.node.keys.key_file import (
+    MIN_COST,
+    MODERATE_COST,
+    Cost,
+    Label,
+    derive_public_key,
+    encode_test_key,
+    open_key_file,
+    seal_key,
+)
+from ipchain.node.keys.key_store import KEY_FILES, open_key
 
 SEED = Secret(b"canary-canary-canary-canary-1234")
-LABEL = Label(did_of(NETWORK, "EM"), KeyRole.EVENT)
+LABEL = Label(format_did(NETWORK, "EM"), KeyRole.EVENT)
 WHERE = Path("event.key.json")
-FILE = sealed(SEED, LABEL, PASSPHRASE, LEAST)
-EVENT = FILES[KeyRole.EVENT]
+FILE = seal_key(SEED, LABEL, PASSPHRASE, MIN_COST)
+EVENT = KEY_FILES[KeyRole.EVENT]
 
 
 def refused(raw=FILE, label=LABEL, passphrase=PASSPHRASE, **options):
     with pytest.raises(KeyRefused) as error:
-        opened(raw, WHERE, label, passphrase, **{"test_keys": False} | options)
+        open_key_file(raw, WHERE, label, passphrase, **{"test_keys": False} | options)
     assert str(error.value).startswith("event.key.json: ")
     assert "canary" not in str(error.value)
     return error.value.reason
@@ -41,19 +50,19 @@ def changed(**fields):
 
 
 def test_a_sealed_key_opens_with_its_passphrase():
-    assert opened(FILE, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
+    assert open_key_file(FILE, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
 
 
 @pytest.mark.slow
 def test_a_key_sealed_at_the_real_cost_says_so_and_opens():
-    raw = sealed(SEED, LABEL, PASSPHRASE)
+    raw = seal_key(SEED, LABEL, PASSPHRASE)
 
     assert (json.loads(raw)["ops"], json.loads(raw)["mem"]) == (3, 268_435_456)
-    assert opened(raw, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
+    assert open_key_file(raw, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
 
 
 def test_two_files_of_one_key_have_nothing_secret_in_common():
-    first, second = (json.loads(sealed(SEED, LABEL, PASSPHRASE, LEAST)) for _ in range(2))
+    first, second = (json.loads(seal_key(SEED, LABEL, PASSPHRASE, MIN_COST)) for _ in range(2))
 
     assert {name for name in first if first[name] != second[name]} == {"salt", "nonce", "ciphertext"}
 
@@ -89,8 +98,8 @@ def test_without_a_passphrase_a_sealed_key_stays_sealed():
         ({"nonce": "00" * 24}, "passphrase"),
         ({"ciphertext": "00" * 48}, "passphrase"),
         ({"public_key": "00" * 32}, "passphrase"),
-        ({"did": did_of(NETWORK, "AU")}, "owner"),
-        ({"did": did_of("atlantic", "EM")}, "owner"),
+        ({"did": format_did(NETWORK, "AU")}, "owner"),
+        ({"did": format_did("atlantic", "EM")}, "owner"),
         ({"did": "\x1b[2J"}, "owner"),
         ({"purpose": "consensus"}, "role"),
         ({"purpose": "everything"}, "role"),
@@ -112,7 +121,7 @@ def test_a_changed_field_is_noticed(fields, reason):
     ("fields", "label"),
     [
         ({"purpose": "consensus"}, Label(LABEL.did, KeyRole.CONSENSUS)),
-        ({"did": did_of(NETWORK, "AU")}, Label(did_of(NETWORK, "AU"), KeyRole.EVENT)),
+        ({"did": format_did(NETWORK, "AU")}, Label(format_did(NETWORK, "AU"), KeyRole.EVENT)),
     ],
     ids=["role", "owner"],
 )
@@ -146,20 +155,20 @@ def test_a_file_cannot_ask_for_hours_or_for_all_memory(cost, monkeypatch):
 
 
 def test_a_test_key_opens_only_where_test_keys_are_expected():
-    raw = unsealed(SEED, LABEL)
+    raw = encode_test_key(SEED, LABEL)
 
-    assert opened(raw, WHERE, LABEL, None, test_keys=True) == SEED
+    assert open_key_file(raw, WHERE, LABEL, None, test_keys=True) == SEED
     assert refused(raw) == "test-key"
 
 
 def test_an_open_key_that_is_not_marked_as_a_test_key_is_refused():
-    raw = unsealed(SEED, LABEL).replace(b'"test": true', b'"test": false')
+    raw = encode_test_key(SEED, LABEL).replace(b'"test": true', b'"test": false')
 
     assert refused(raw, test_keys=True) == "malformed"
 
 
 def test_a_test_key_with_another_public_half_is_refused():
-    raw = unsealed(SEED, LABEL).replace(public_half(SEED).hex().encode(), b"00" * 32)
+    raw = encode_test_key(SEED, LABEL).replace(derive_public_key(SEED).hex().encode(), b"00" * 32)
 
     assert refused(raw, test_keys=True) == "inconsistent"
 
@@ -169,7 +178,7 @@ def test_a_test_key_with_another_public_half_is_refused():
 
 @pytest.fixture
 def folder(tmp_path):
-    make_keys(tmp_path / "EM", NETWORK, "EM", PASSPHRASE, LEAST)
+    make_keys(tmp_path / "EM", NETWORK, "EM", PASSPHRASE, MIN_COST)
     return tmp_path / "EM"
 
 
@@ -182,11 +191,11 @@ def refused_in(folder):
 def test_made_keys_are_their_owners_alone_and_open(folder):
     assert folder.stat().st_mode & 0o777 == 0o700
     assert {path.name: path.stat().st_mode & 0o777 for path in folder.iterdir()} == dict.fromkeys(
-        (*FILES.values(), "public-keys.yaml"), 0o600
+        (*KEY_FILES.values(), "public-keys.yaml"), 0o600
     )
     card = read_card(folder / "public-keys.yaml")
     for role in KeyRole:
-        assert public_half(open_key(folder, NETWORK, "EM", role, PASSPHRASE)) == card.keys.of(role)
+        assert derive_public_key(open_key(folder, NETWORK, "EM", role, PASSPHRASE)) == card.keys.of(role)
 
 
 @pytest.mark.parametrize("mode", [0o644, 0o640, 0o604, 0o620, 0o602, 0o610])
@@ -247,7 +256,7 @@ def test_keys_are_never_written_over(folder):
     before = {path: path.read_bytes() for path in folder.iterdir()}
 
     with pytest.raises(UsageError, match="never written over"):
-        make_keys(folder, NETWORK, "EM", PASSPHRASE, LEAST)
+        make_keys(folder, NETWORK, "EM", PASSPHRASE, MIN_COST)
     assert {path: path.read_bytes() for path in folder.iterdir()} == before
 
 
@@ -258,7 +267,7 @@ def test_keys_are_all_made_or_none(tmp_path, monkeypatch):
     create = FolderOnDisk.create
 
     def full(folder, name, content):
-        if name == FILES[KeyRole.RECOVERY]:
+        if name == KEY_FILES[KeyRole.RECOVERY]:
             raise OSError(28, "No space left on device")
         create(folder, name, content)
 
@@ -273,7 +282,7 @@ def test_the_file_has_the_fields_that_the_documents_name():
     assert msgspec.json.decode(FILE).keys() == {
         "version", "kdf", "ops", "mem", "salt", "aead", "nonce", "ciphertext", "public_key", "did", "purpose",
     }  # fmt: skip
-    assert (MODERATE.ops, MODERATE.memory_bytes) == (3, 1 << 28)
+    assert (MODERATE_COST.ops, MODERATE_COST.memory_bytes) == (3, 1 << 28)
 
 
 @pytest.mark.slow

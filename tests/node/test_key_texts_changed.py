@@ -3,12 +3,12 @@
 import pytest
 from key_fixtures import NETWORK
 
-from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys import make_keys, read_card
-from ipchain.node.keys.changes import change_text, read_change
-from ipchain.node.keys.key_file import public_half
+from ipchain.node.keys.changes import format_change_file, read_change
+from ipchain.node.keys.key_file import derive_public_key
 from ipchain.problems import ScenarioError
 from ipchain.random_streams import RandomStream
 
@@ -44,10 +44,10 @@ def texts(tmp_path_factory):
     folder = tmp_path_factory.mktemp("texts")
     make_keys(folder / "EM", NETWORK, "EM", None)
     old, new = Secret(b"o" * 32), Secret(b"n" * 32)
-    change = RotateKey("EM", KeyRole.EVENT, public_half(old), public_half(new))
-    signed = SignedChange(change, *(signature_of(change, NETWORK, "EM", one) for one in (old, new)))
+    change = RotateKey("EM", KeyRole.EVENT, derive_public_key(old), derive_public_key(new))
+    signed = SignedChange(change, *(sign_key_change(change, NETWORK, "EM", one) for one in (old, new)))
     card = (folder / "EM" / "public-keys.yaml").read_text(encoding="utf-8")
-    return {read_card: card, read_change: change_text(NETWORK, signed)}
+    return {read_card: card, read_change: format_change_file(NETWORK, signed)}
 
 
 @pytest.mark.slow

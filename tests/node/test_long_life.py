@@ -15,7 +15,7 @@ from datetime import date
 import pytest
 
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 from ipchain.ledger.chain import Chain
 from ipchain.names import SECOND
 from ipchain.node.clock import RunClock
@@ -29,11 +29,11 @@ from ipchain.office.own_entries import OwnEntries
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register
 from ipchain.rights.packed_store import PackedRights
-from ipchain.scenario_driver.office_setup import config_at_start, office_configs, signers_and_verifier
+from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier, build_start_config
 
-ME = office_codes(1)[0]
+ME = generate_office_codes(1)[0]
 SETTINGS = RaftSettings(first_leader=ME, block_interval_us=0, block_size=1)
-SCENARIO = generated_scenario(SETTINGS, (ME,), uniform_network(0), seed=1, duration_us=3600 * SECOND)
+SCENARIO = generate_scenario(SETTINGS, (ME,), build_uniform_network(0), seed=1, duration_us=3600 * SECOND)
 IDENTITY = StoreIdentity("long", ME, b"a key")
 DAY = date(2026, 1, 5)
 
@@ -69,11 +69,11 @@ class Life:
 
         found = thread.submit(opened).result()
         store = found.store
-        signers, verifier = signers_and_verifier(SCENARIO, "ed25519")
+        signers, verifier = build_signers_and_verifier(SCENARIO, "ed25519")
         self.store = store
         self.ledger = StoredLedger(store, thread)
         records = StoredRecords(store, thread, found.sound, self.ledger)
-        desk = config_at_start(office_configs(SCENARIO, signers, verifier, None)[ME], 1, 1, ())
+        desk = build_start_config(build_office_configs(SCENARIO, signers, verifier, None)[ME], 1, 1, ())
         self.office = Office(replace(desk, records=records, archive=self.ledger))
         self.failures = []
         self.host = AsyncOfficeHost(

@@ -22,11 +22,11 @@ from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
 from ipchain.node.mqtt import connection, echo
 from ipchain.node.mqtt import port as port_module
-from ipchain.node.mqtt.connection import MOST_WAITING, BrokerLogin, Outbox, client_of, topics_of
-from ipchain.node.mqtt.echo import HOPELESS_AFTER, Echo, NotAuthorised
+from ipchain.node.mqtt.connection import MAX_OUTBOX_FRAMES, BrokerLogin, Outbox, build_topics, create_mqtt_client
+from ipchain.node.mqtt.echo import FAIL_AFTER_ECHOES, Echo, NotAuthorised
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
-from ipchain.node.task_group import end
-from ipchain.node.wire.limits import MOST_FRAME_BYTES
+from ipchain.node.task_group import cancel_and_wait
+from ipchain.node.wire.limits import MAX_FRAME_BYTES
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.sealing import Sealer
 from ipchain.office.messages import Relay
@@ -91,7 +91,7 @@ async def line(broker, office, instance=1, status=None, **login):
     try:
         yield port
     finally:
-        await end([port.life])
+        await cancel_and_wait([port.life])
 
 
 async def connected(port):
@@ -209,10 +209,10 @@ def test_an_office_that_hears_its_own_words_late_is_not_taken_for_a_forbidden_on
 
         async def publish(self, topic, word, **_):
             said.append(word)
-            if len(said) > HOPELESS_AFTER // 2:
+            if len(said) > FAIL_AFTER_ECHOES // 2:
                 asyncio.get_running_loop().call_soon(ear.matches, said[-2])
 
-    topics = topics_of(NETWORK, "AU", OFFICES)
+    topics = build_topics(NETWORK, "AU", OFFICES)
     ear = Echo(topics, topics.to_one["AU"], Sealer(CONSORTIUM, SIGNERS["AU"], 1), Notes())
     with pytest.raises(MqttError, match="enough"):
         asyncio.run(ear.listen(SlowClient()))
@@ -308,18 +308,18 @@ def test_entries_that_a_leader_orders_in_the_same_turn_are_not_relayed_too(broke
 def test_an_outbox_loses_its_oldest_and_keeps_each_publish_within_the_limit():
     async def play():
         outbox = Outbox()
-        for number in range(MOST_WAITING + 5):
+        for number in range(MAX_OUTBOX_FRAMES + 5):
             outbox.put("a", b"%05d" % number)
         assert outbox.lost == 5
         assert (await outbox.take())[1].startswith(b"00005")
         for _ in range(3):
-            outbox.put("long", bytes(MOST_FRAME_BYTES // 2))
+            outbox.put("long", bytes(MAX_FRAME_BYTES // 2))
         outbox.put("short", b"x")
         taken = [await outbox.take() for _ in range(3)]
         assert [(topic, len(raw)) for topic, raw in taken] == [
-            ("long", MOST_FRAME_BYTES),
+            ("long", MAX_FRAME_BYTES),
             ("short", 1),
-            ("long", MOST_FRAME_BYTES // 2),
+            ("long", MAX_FRAME_BYTES // 2),
         ]
 
     asyncio.run(play())
@@ -372,7 +372,7 @@ def test_a_connection_that_is_given_up_is_closed(monkeypatch, ending):
         monkeypatch.setattr(connection, "TIMEOUT_S", 0.01)
 
     async def play(silent_broker):
-        client = client_of(BrokerLogin(BrokerAddress(*silent_broker.getsockname(), secured=False)), print)
+        client = create_mqtt_client(BrokerLogin(BrokerAddress(*silent_broker.getsockname(), secured=False)), print)
         entering = asyncio.create_task(client.__aenter__())
         await asyncio.sleep(0)
         with silent_broker.accept()[0] as line:  # blocks the loop, so that the client still dials

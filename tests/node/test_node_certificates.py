@@ -9,7 +9,7 @@ from key_commands import rotate, typed
 from node_network import open_network
 
 import ipchain
-from ipchain.interop.consortium_keys import fault_of, read_keys
+from ipchain.interop.consortium_keys import check_certificate_file, read_keys
 from ipchain.node import certifying
 
 
@@ -59,20 +59,20 @@ def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_ch
 
 
 def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_members_vouch(network, monkeypatch):
-    asks, changes = certifying.with_voucher_of, []
+    asks, changes = certifying.add_member_voucher, []
 
     async def with_a_change(*arguments):
         if not changes:
             changes.append(rotate(network).returncode)
         return await asks(*arguments)
 
-    monkeypatch.setattr(certifying, "with_voucher_of", with_a_change)
-    file, keys = asyncio.run(certifying.certificate_from(network.data("EM"), "mark-1"))
+    monkeypatch.setattr(certifying, "add_member_voucher", with_a_change)
+    file, keys = asyncio.run(certifying.request_certificate(network.data("EM"), "mark-1"))
     today = read_keys(keys_of(network, "EM").read_bytes())
 
-    assert (changes, fault_of(file, today), keys.keys) == ([0], "", today.keys)
+    assert (changes, check_certificate_file(file, today), keys.keys) == ([0], "", today.keys)
 
 
 def test_an_unknown_right_is_told_from_other_mistakes(network):
     with pytest.raises(certifying.NothingToCertify, match="mark-9"):
-        asyncio.run(certifying.certificate_from(network.data("EM"), "mark-9"))
+        asyncio.run(certifying.request_certificate(network.data("EM"), "mark-9"))

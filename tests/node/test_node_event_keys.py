@@ -8,14 +8,14 @@ import pytest
 from key_commands import files, rotate, typed
 from node_network import NETWORK, PATIENCE_S, mark, open_network, until
 
-from ipchain.identity.key_changes import RotateKey, SignedChange, act_of_change, signature_of
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change, to_key_act
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.control_client import connect
-from ipchain.node.keys.changes import change_text, read_change
-from ipchain.node.keys.event_keys import new_event_key
-from ipchain.node.keys.key_file import public_half
+from ipchain.node.keys.changes import format_change_file, read_change
+from ipchain.node.keys.event_keys import create_event_key
+from ipchain.node.keys.key_file import derive_public_key
 from ipchain.node.keys.key_store import open_key
-from ipchain.node.status_page import ailment
+from ipchain.node.status_page import describe_health_problem
 from ipchain.office.confidential_request import confidential_request
 from ipchain.office.queries import ContentsQuery
 
@@ -74,20 +74,20 @@ def test_a_change_that_was_taken_in_survives_the_death_of_its_office(trio):
         trio.kill(office)
     folder = trio.folder / "keys" / "EM"
     old = open_key(folder, NETWORK, "EM", KeyRole.EVENT, None, test_keys=True)
-    new = new_event_key(folder, NETWORK, "EM", None)
-    change = RotateKey("EM", KeyRole.EVENT, public_half(old), public_half(new))
-    signed = SignedChange(change, *(signature_of(change, NETWORK, "EM", key) for key in (old, new)))
+    new = create_event_key(folder, NETWORK, "EM", None)
+    change = RotateKey("EM", KeyRole.EVENT, derive_public_key(old), derive_public_key(new))
+    signed = SignedChange(change, *(sign_key_change(change, NETWORK, "EM", key) for key in (old, new)))
 
     async def take_in():
         async with connect(trio.data("EM"), patience_s=PATIENCE_S) as office:
             await office.take_key(new)
-            assert (await office.hand_in(datetime.now(UTC).date(), "change", act_of_change(signed))).is_in
+            assert (await office.hand_in(datetime.now(UTC).date(), "change", to_key_act(signed))).is_in
 
     asyncio.run(take_in())
     trio.kill("EM")
     for office in OFFICES:
         trio.start(office)
-    asyncio.run(until(lambda: is_key(trio, "AU", public_half(new).hex())))
+    asyncio.run(until(lambda: is_key(trio, "AU", derive_public_key(new).hex())))
     files(trio, 2)
 
 
@@ -127,12 +127,12 @@ def test_two_thirds_of_the_others_end_a_key_whose_office_has_lost_everything(tri
     path = trio.folder / "EM-event-change.yaml"
     network, signed = read_change(path)
     others = {
-        one: signature_of(
+        one: sign_key_change(
             signed.change, NETWORK, one, open_key(trio.folder / "keys" / one, NETWORK, one, EVENT, None, test_keys=True)
         )
         for one in ("AU", "RU")
     }
-    path.write_text(change_text(network, SignedChange(signed.change, by_others=others)))
+    path.write_text(format_change_file(network, SignedChange(signed.change, by_others=others)))
     said = typed(trio, "node", "enter", path, "--at-window", trio.data("RU"))
     assert "of EM counts" in said.stdout, said.stderr
 
@@ -145,7 +145,7 @@ def test_an_office_without_an_event_key_says_that_it_is_not_well(trio):
 
     async def ails():
         async with connect(trio.data("EM"), patience_s=PATIENCE_S) as office:
-            return ailment(await office.standing())
+            return describe_health_problem(await office.standing())
 
     assert "its event key was revoked" in asyncio.run(ails())
     said = rotate(trio, "EM", "EM", *medium)

@@ -8,7 +8,7 @@ from node_network import open_network, until
 
 from ipchain.consensus.core import CoreStatus
 from ipchain.consensus.raft.messages import StandNow
-from ipchain.node.node import leadership_transfer
+from ipchain.node.node import build_leadership_transfer
 
 pytestmark = pytest.mark.slow
 
@@ -29,7 +29,7 @@ LONGER_THAN_THIS_TEST = "{model: raft, first_leader: AU, heartbeat: 1 s, electio
     ],
 )
 def test_the_next_office_stands_when_the_one_that_led_is_gone_and_nobody_else_ever(gone, leader, me, protocol, wish):
-    assert leadership_transfer(gone, me, OFFICES, protocol, CoreStatus("follower", 7, leader, 3)) == wish
+    assert build_leadership_transfer(gone, me, OFFICES, protocol, CoreStatus("follower", 7, leader, 3)) == wish
 
 
 @pytest.mark.parametrize("ending", [signal.SIGKILL, signal.SIGTERM])

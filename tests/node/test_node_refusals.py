@@ -7,9 +7,9 @@ import pytest
 from node_network import NETWORK, NodeNetwork, open_network, scenario_of
 
 from ipchain.cli.app import main
-from ipchain.cli.node_run import FAILPOINT
-from ipchain.node.failpoints import PLACES, Failpoint
-from ipchain.node.first_store import give_store
+from ipchain.cli.node_run import FAILPOINT_VARIABLE
+from ipchain.node.failpoints import FAILPOINT_NAMES, Failpoint
+from ipchain.node.first_store import create_first_store
 from ipchain.node.instances import Instances
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.recovery.record_chain import StoreIdentity
@@ -101,7 +101,7 @@ def test_an_office_that_lost_its_store_is_given_no_second_one_until_it_has_anoth
     keys = renewed.folder / "keys/EM"
     for mark in (tmp_path / "first/keys/EM").glob("had-a-store.*"):
         shutil.copy(mark, keys)
-    give_store(keys, tmp_path / "data", StoreIdentity(NETWORK, "EM", renewed.consortium.store_key("EM")))
+    create_first_store(keys, tmp_path / "data", StoreIdentity(NETWORK, "EM", renewed.consortium.store_key("EM")))
 
 
 def test_test_keys_are_for_this_computer_alone(network, tmp_path, capfd):
@@ -112,7 +112,7 @@ def test_test_keys_are_for_this_computer_alone(network, tmp_path, capfd):
 
 
 def test_a_place_to_fail_that_there_is_not_is_told_with_those_there_are(network, tmp_path, capfd, monkeypatch):
-    monkeypatch.setenv(FAILPOINT, "before-lunch")
+    monkeypatch.setenv(FAILPOINT_VARIABLE, "before-lunch")
     code, said = refusal(capfd, words_for(network, tmp_path))
 
     assert code == 2
@@ -120,8 +120,8 @@ def test_a_place_to_fail_that_there_is_not_is_told_with_those_there_are(network,
 
 
 def test_there_are_places_before_and_after_every_record_and_message():
-    assert len(PLACES) > 60
-    assert {"after-keep-Prepared", "before-say-CommitVote", "after-answer"} <= set(PLACES)
+    assert len(FAILPOINT_NAMES) > 60
+    assert {"after-keep-Prepared", "before-say-CommitVote", "after-answer"} <= set(FAILPOINT_NAMES)
 
 
 def test_a_place_is_passed_as_often_as_told(monkeypatch):

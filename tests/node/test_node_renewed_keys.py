@@ -8,11 +8,11 @@ from datetime import UTC, datetime
 import pytest
 from node_network import NETWORK, mark, open_network, until
 
-from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.keys import renewed
-from ipchain.node.keys.key_file import public_half
-from ipchain.node.keys.key_store import next_key, open_key
+from ipchain.node.keys import renew_consortium
+from ipchain.node.keys.key_file import derive_public_key
+from ipchain.node.keys.key_store import create_next_key, open_key
 from ipchain.office.queries import RightQuery
 
 DAY = datetime.now(UTC).date()
@@ -49,9 +49,9 @@ def both_keys_replaced(network, office):
     changes = []
     for role in (KeyRole.CONSENSUS, KeyRole.EVENT):
         old = open_key(folder, NETWORK, office, role, None, test_keys=True)
-        new = next_key(folder, NETWORK, office, role, None)
-        change = RotateKey(office, role, public_half(old), public_half(new))
-        changes.append(SignedChange(change, *(signature_of(change, NETWORK, office, key) for key in (old, new))))
+        new = create_next_key(folder, NETWORK, office, role, None)
+        change = RotateKey(office, role, derive_public_key(old), derive_public_key(new))
+        changes.append(SignedChange(change, *(sign_key_change(change, NETWORK, office, key) for key in (old, new))))
     return changes
 
 
@@ -68,7 +68,7 @@ def every_way_to_write(secret):
 def test_keys_change_between_two_lives_and_are_in_nothing_that_is_left(pair):
     seeds = [json.loads(path.read_bytes())["seed"] for path in pair.folder.glob("keys/*/*.key.json")]
     last = asyncio.run(one_start(pair, 1))
-    pair.consortium = renewed(pair.consortium, both_keys_replaced(pair, "EM"), after=last)
+    pair.consortium = renew_consortium(pair.consortium, both_keys_replaced(pair, "EM"), after=last)
     seeds += [json.loads(path.read_bytes())["seed"] for path in pair.folder.glob("keys/*/*.next.json")]
     asyncio.run(one_start(pair, 2, 1))
 

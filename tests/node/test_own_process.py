@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from ipchain.node.start import TURN_S, configure_process
+from ipchain.node.start import SWITCH_INTERVAL_S, configure_process
 
 
 def test_threads_take_short_turns_inside_and_all_is_as_before_afterwards_also_after_an_error():
@@ -19,5 +19,5 @@ def test_threads_take_short_turns_inside_and_all_is_as_before_afterwards_also_af
     with pytest.raises(KeyboardInterrupt):
         live()
 
-    assert inside == [(pytest.approx(TURN_S), True)]
+    assert inside == [(pytest.approx(SWITCH_INTERVAL_S), True)]
     assert (sys.getswitchinterval(), gc.get_threshold()) == before

@@ -8,9 +8,9 @@ import pytest
 from ipchain.node.mqtt import pacing
 from ipchain.node.mqtt.pacing import HEADER, MAGIC, PIECE, Pacer
 from ipchain.node.wire.kinds import CLIENT, CONSENSUS
-from ipchain.node.wire.limits import MOST_FRAME_BYTES
+from ipchain.node.wire.limits import MAX_FRAME_BYTES
 
-LARGE = Random(1).randbytes(MOST_FRAME_BYTES)
+LARGE = Random(1).randbytes(MAX_FRAME_BYTES)
 
 
 class Line:

@@ -4,13 +4,13 @@ import pytest
 from node_network import NETWORK, scenario_of
 from test_deposit_checks import TEXT, desk  # noqa: F401 - a fixture
 
-from ipchain.cli.contents import _text_of
+from ipchain.cli.contents import _read_text_file
 from ipchain.cli.exit_codes import Exit
 from ipchain.errors import UsageError
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.node.broker.expiry import expiry_of
-from ipchain.node.keys import consortium_of, key_file, make_keys, read_consortium, write_consortium
+from ipchain.node.broker.expiry import read_expiry
+from ipchain.node.keys import build_consortium, key_file, make_keys, read_consortium, write_consortium
 from ipchain.node.keys.cards import NAME, read_card
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.passphrase import from_file
@@ -38,7 +38,7 @@ def save_again(path, how):
 @pytest.mark.parametrize("how", SAVED | QUOTED)
 def test_a_card_and_a_consortium_file_keep_their_fingerprints(tmp_path, how):
     card = make_keys(tmp_path / "keys", NETWORK, "EM", None)
-    consortium = consortium_of(NETWORK, scenario_of(("EM",), more="description: Für Zürich\n"), {"EM": card.keys})
+    consortium = build_consortium(NETWORK, scenario_of(("EM",), more="description: Für Zürich\n"), {"EM": card.keys})
     write_consortium(tmp_path / "consortium.yaml", consortium)
     for path in (tmp_path / "keys" / NAME, tmp_path / "consortium.yaml"):
         save_again(path, (SAVED | QUOTED)[how])
@@ -50,12 +50,12 @@ def test_a_card_and_a_consortium_file_keep_their_fingerprints(tmp_path, how):
 @pytest.mark.parametrize("how", SAVED)
 def test_a_sealed_key_opens_after_it_and_its_passphrase_were_saved_again(tmp_path, how):
     label, path = key_file.Label("did:ipchain:pacific:EM", KeyRole.EVENT), tmp_path / "passphrase"
-    sealed = key_file.sealed(Secret(bytes(32)), label, Secret("sésame".encode()), key_file.LEAST)
+    sealed = key_file.seal_key(Secret(bytes(32)), label, Secret("sésame".encode()), key_file.MIN_COST)
     path.touch(0o600)
 
     def opened(passphrase):
         path.write_bytes(SAVED[how](passphrase))
-        return key_file.opened(SAVED[how](sealed.decode()), path, label, from_file(path), test_keys=False)
+        return key_file.open_key_file(SAVED[how](sealed.decode()), path, label, from_file(path), test_keys=False)
 
     assert opened("sésame\n").expose() == bytes(32)
     with pytest.raises(KeyRefused):
@@ -67,23 +67,23 @@ def test_a_passphrase_from_a_file_with_a_mark_can_also_be_typed(tmp_path, how):
     label, path = key_file.Label("did:ipchain:pacific:EM", KeyRole.EVENT), tmp_path / "passphrase"
     path.touch(0o600)
     path.write_bytes(SAVED[how]("sésame\r\n"))
-    sealed = key_file.sealed(Secret(bytes(32)), label, from_file(path), key_file.LEAST)
+    sealed = key_file.seal_key(Secret(bytes(32)), label, from_file(path), key_file.MIN_COST)
 
     for passphrase in (from_file(path), Secret("sésame".encode())):
-        assert key_file.opened(sealed, path, label, passphrase, test_keys=False).expose() == bytes(32)
+        assert key_file.open_key_file(sealed, path, label, passphrase, test_keys=False).expose() == bytes(32)
     path.write_bytes(SAVED[how]("\n"))
     with pytest.raises(UsageError, match="empty"):
-        key_file.sealed(Secret(bytes(32)), label, from_file(path), key_file.LEAST)
+        key_file.seal_key(Secret(bytes(32)), label, from_file(path), key_file.MIN_COST)
 
 
 @pytest.mark.asyncio
 @pytest.mark.parametrize("secured", [True])
 async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proofs_in_any_encoding(desk):  # noqa: F811
     folder, credentials = desk.network.folder, desk.network.broker.tls_for("EM").folder
-    expiry = expiry_of(credentials)
+    expiry = read_expiry(credentials)
     for path in (*(folder / "keys" / "EM").glob("*.json"), *credentials.glob("*.pem"), folder / "recipe.txt"):
         save_again(path, SAVED["utf-16"])
-    assert expiry_of(credentials) == expiry
+    assert read_expiry(credentials) == expiry
     async with desk.network.run_in_process("EM"):
         await desk.deposit()
         assert TEXT in await desk.at("EM", "contents read EM recipe")
@@ -98,12 +98,12 @@ def test_the_text_of_a_deposit_is_measured_in_utf_8_and_its_encoding_never_guess
     path, longest = tmp_path / "text", "a" * 1_997 + "釉"
     for how in UNICODE.values():
         path.write_bytes(how(longest))
-        assert _text_of(path, "") == longest
+        assert _read_text_file(path, "") == longest
         path.write_bytes(how(f"{longest}a"))
         with pytest.raises(UsageError, match="2,000"):
-            _text_of(path, "")
+            _read_text_file(path, "")
     path.write_bytes("釉料".encode("gb18030"))
-    assert _text_of(path, "gb18030") == "釉料"
+    assert _read_text_file(path, "gb18030") == "釉料"
     for encoding, advice in (("", "--encoding"), ("chinese-ish", "gb18030"), ("hex", "gb18030")):
         with pytest.raises(UsageError, match=advice):
-            _text_of(path, encoding)
+            _read_text_file(path, encoding)

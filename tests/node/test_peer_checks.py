@@ -15,19 +15,19 @@ from ipchain.cli.law import law
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.governance.motions import Ballot, Motion, Upgrade
-from ipchain.identity.key_changes import RevokeKey, SignedChange, signature_of
+from ipchain.identity.key_changes import RevokeKey, SignedChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import DAY, SECOND
 from ipchain.node import control_server
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
-from ipchain.node.keys import renewed
+from ipchain.node.keys import renew_consortium
 from ipchain.node.keys.key_store import open_key
 from ipchain.node.node import Node
 from ipchain.node.peer_checks import ClockWasSet, StatesDiffer
-from ipchain.node.status_page import ailment
+from ipchain.node.status_page import describe_health_problem
 from ipchain.scenario.data.law_editions import UnknownEdition
-from ipchain.scenario.loader import load_text, text_of
+from ipchain.scenario.loader import load_text, to_scenario_text
 
 pytestmark = pytest.mark.asyncio
 
@@ -40,13 +40,13 @@ def ahead_us(monkeypatch):
     """The error of the system clock, by office."""
     errors, read = {}, RunClock.since_1970
     monkeypatch.setattr(Node, "_system_clock", lambda node: RunClock(read().started_ns - 1000 * errors.get(node.me, 0)))
-    monkeypatch.setattr(control_server, "is_to_come", lambda _day: False)
+    monkeypatch.setattr(control_server, "is_in_future", lambda _day: False)
     return errors
 
 
 async def start(stack, network, offices, edition="2026-11"):
     overrides = (f"law={edition}", "dated_by=order")  # the older editions cannot date by receipt
-    scenario = load_text(replace(text_of(network.consortium.scenario), overrides=overrides))
+    scenario = load_text(replace(to_scenario_text(network.consortium.scenario), overrides=overrides))
     network.consortium = replace(network.consortium, scenario=scenario)
     for office in offices:
         await stack.enter_async_context(network.run_in_process(office))
@@ -82,7 +82,7 @@ async def test_an_office_with_a_wrong_clock_dates_nothing_until_it_is_corrected(
             await start(stack, network, OFFICES)
             with pytest.raises(RequestRefused, match=r"its clock is \d+ days.* " + ("ahead" if days > 0 else "behind")):
                 await submit(network, "AU", mark(1), TODAY + timedelta(days))
-            assert "clock" in ailment(network.running["AU"].standing(0))
+            assert "clock" in describe_health_problem(network.running["AU"].standing(0))
             await everywhere(network, OFFICES[1:], lambda node: len(node.law_status(0).editions) == len(OFFICES))
             await everywhere(
                 network, ["EM"], lambda node: node.standing(0).role != "asking" and not node.refuses_work()
@@ -148,8 +148,8 @@ def revoke_consensus_key(network, office, after):
     keys, name = network.folder / "keys" / office, network.consortium.network
     recovery = open_key(keys, name, office, KeyRole.RECOVERY, None, test_keys=True)
     change = RevokeKey(office, KeyRole.CONSENSUS, network.consortium.key_of(office, KeyRole.CONSENSUS))
-    signed = SignedChange(change, by_recovery=signature_of(change, name, office, recovery))
-    network.consortium = renewed(network.consortium, [signed], after)
+    signed = SignedChange(change, by_recovery=sign_key_change(change, name, office, recovery))
+    network.consortium = renew_consortium(network.consortium, [signed], after)
 
 
 async def test_a_vote_on_the_law_needs_every_office_with_a_key_and_can_be_lost(tmp_path, capsys):

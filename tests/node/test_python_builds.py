@@ -16,7 +16,7 @@ from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import probe
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
-from ipchain.node.listening import ACCEPTS_A_TURN, let_many_wait
+from ipchain.node.listening import ACCEPTS_PER_TURN, extend_backlog
 
 PIPE_BUFFER_BYTES = 65_536
 NON_BLOCKING = socket.SOCK_STREAM | socket.SOCK_NONBLOCK
@@ -91,8 +91,8 @@ def test_a_long_key_that_is_never_read_does_not_block(broker):
 async def test_as_many_clients_may_wait_as_the_kernel_allows():
     address = f"\0ipchain-test-{os.getpid()}"
     count = min(200, int(Path("/proc/sys/net/core/somaxconn").read_text()))  # noqa: ASYNC240
-    server = await asyncio.get_running_loop().create_unix_server(asyncio.Protocol, address, backlog=ACCEPTS_A_TURN)
-    let_many_wait(server)
+    server = await asyncio.get_running_loop().create_unix_server(asyncio.Protocol, address, backlog=ACCEPTS_PER_TURN)
+    extend_backlog(server)
 
     with ExitStack() as stack:
         stack.callback(server.close)

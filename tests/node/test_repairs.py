@@ -12,12 +12,12 @@ from ipchain.cli import key_changes
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
 from ipchain.errors import ComputerError
-from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.keys import open_signer, read_consortium, renewed, write_consortium
-from ipchain.node.keys.event_keys import event_keys
-from ipchain.node.keys.key_file import public_half
-from ipchain.node.keys.key_store import next_key, open_key
+from ipchain.node.keys import open_signer, read_consortium, renew_consortium, write_consortium
+from ipchain.node.keys.event_keys import load_event_keys
+from ipchain.node.keys.key_file import derive_public_key
+from ipchain.node.keys.key_store import create_next_key, open_key
 
 DAY = datetime.now(UTC).date()
 
@@ -26,7 +26,7 @@ async def started(stack, network, *offices):
     for office in offices:
         folder = network.folder / "keys" / office
         signer = open_signer(folder, network.consortium, office, None, test_keys=True)
-        keys = event_keys(folder, network.consortium, office, signer, None, test_keys=True)
+        keys = load_event_keys(folder, network.consortium, office, signer, None, test_keys=True)
         await stack.enter_async_context(network.run_in_process(office, keys=keys))
 
 
@@ -46,14 +46,14 @@ async def files(network, *numbers):
 def change_of(network, office, role):
     folder = network.folder / "keys" / office
     old = open_key(folder, NETWORK, office, role, None, test_keys=True)
-    new = next_key(folder, NETWORK, office, role, None)
-    change = RotateKey(office, role, public_half(old), public_half(new))
-    return SignedChange(change, *(signature_of(change, NETWORK, office, key) for key in (old, new)))
+    new = create_next_key(folder, NETWORK, office, role, None)
+    change = RotateKey(office, role, derive_public_key(old), derive_public_key(new))
+    return SignedChange(change, *(sign_key_change(change, NETWORK, office, key) for key in (old, new)))
 
 
 def rotate_on_ledger(network):
     folder = network.folder / "keys" / "EM"
-    return key_changes.rotate_at(network.data("EM"), NETWORK, "EM", KeyRole.EVENT, folder, None, None, None)
+    return key_changes.rotate_on_ledger(network.data("EM"), NETWORK, "EM", KeyRole.EVENT, folder, None, None, None)
 
 
 @pytest.mark.asyncio
@@ -64,7 +64,7 @@ async def test_a_renewal_before_a_block_of_the_old_key_is_named_and_can_be_moved
         async with AsyncExitStack() as stack:
             await started(stack, network, "AU", "EM")
             assert await files(network, 1, 2, 3) == 3
-        network.consortium = renewed(network.consortium, [change_of(network, "AU", role)], after=1)
+        network.consortium = renew_consortium(network.consortium, [change_of(network, "AU", role)], after=1)
         with pytest.raises(ComputerError, match=f"renew FILE --after {named}") as refused:
             await started(AsyncExitStack(), network, "EM")
 
@@ -85,11 +85,11 @@ async def test_a_change_of_a_key_that_the_ledger_has_replaced_is_not_ignored(tmp
             await started(stack, network, "EM")
             assert await asyncio.to_thread(rotate_on_ledger, network) is Exit.HELD
         before, (_, entered) = network.consortium, key_changes.read_change(tmp_path / "EM-event-after-1.yaml")
-        network.consortium = renewed(before, [change_of(network, "EM", KeyRole.EVENT)], after=1)
+        network.consortium = renew_consortium(before, [change_of(network, "EM", KeyRole.EVENT)], after=1)
         with pytest.raises(ComputerError, match="the consortium file lacks that change"):
             await started(AsyncExitStack(), network, "EM")
 
-        network.consortium = renewed(before, [entered], after=1)
+        network.consortium = renew_consortium(before, [entered], after=1)
         async with AsyncExitStack() as stack:
             await started(stack, network, "EM")
             assert await files(network, 1) == 2

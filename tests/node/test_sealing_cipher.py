@@ -10,10 +10,10 @@ from hypothesis import strategies as st
 
 from ipchain.encoding import encode
 from ipchain.errors import EncodingError, InvariantViolation
-from ipchain.identity.confidential import BUCKET_BYTES, MOST_TEXT_BYTES, Contents, Opening, padded, unpadded
+from ipchain.identity.confidential import BUCKET_BYTES, MAX_TEXT_BYTES, Contents, Opening, pad_opening, unpad_opening
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.confidential import SealingCipher
-from ipchain.node.keys.key_file import public_half
+from ipchain.node.keys.key_file import derive_public_key
 
 TEXT = "Royalty: 4 % of net sales"
 ABOUT = b"the entry"
@@ -21,7 +21,7 @@ SECRETS = {office: Secret(office.encode() * 16) for office in ("EM", "GB", "US")
 
 
 def cipher(office, network="pacific", **more):
-    readers = {one: public_half(secret) for one, secret in SECRETS.items()}
+    readers = {one: derive_public_key(secret) for one, secret in SECRETS.items()}
     return SealingCipher(office, network, [SECRETS[office]], readers, **more)
 
 
@@ -68,7 +68,7 @@ def test_whoever_enters_another_text_than_it_commits_to_is_found_out():
         def _associated(self, about, _commitment):
             return super()._associated(about, b"c" * 32)
 
-    readers = {one: public_half(secret) for one, secret in SECRETS.items()}
+    readers = {one: derive_public_key(secret) for one, secret in SECRETS.items()}
     lie = Liar("US", "pacific", [SECRETS["US"]], readers).seal(ABOUT, ("GB",), TEXT)
 
     assert cipher("GB").open(ABOUT, msgspec.structs.replace(lie, commitment=b"c" * 32)) == "not-as-committed"
@@ -103,26 +103,26 @@ def test_equal_texts_look_different_and_have_equal_lengths():
 def test_an_office_opens_with_its_old_key_what_was_sealed_for_it():
     contents = sealed()
     new = Secret(b"n" * 32)
-    readers = {"GB": public_half(new)}
+    readers = {"GB": derive_public_key(new)}
 
     assert SealingCipher("GB", "pacific", [new, SECRETS["GB"]], readers).open(ABOUT, contents).text == TEXT
     assert SealingCipher("GB", "pacific", [new], readers).open(ABOUT, contents) == "unreadable"
 
 
 @pytest.mark.slow
-@given(st.text(max_size=MOST_TEXT_BYTES // 4), st.binary(min_size=32, max_size=32))
+@given(st.text(max_size=MAX_TEXT_BYTES // 4), st.binary(min_size=32, max_size=32))
 def test_padding_is_undone_and_has_whole_buckets(text, salt):
-    raw = padded(Opening(text, salt))
+    raw = pad_opening(Opening(text, salt))
 
     assert len(raw) % BUCKET_BYTES == 0
-    assert unpadded(raw) == Opening(text, salt)
+    assert unpad_opening(raw) == Opening(text, salt)
     for other in (raw + bytes(BUCKET_BYTES), raw[:-1], raw.rstrip(b"\0\x80"), b"", bytes(256)):
         with pytest.raises(EncodingError):
-            unpadded(other)
+            unpad_opening(other)
 
 
 def test_the_longest_text_fits_and_a_longer_one_is_our_own_mistake():
-    longest = "x" * MOST_TEXT_BYTES
+    longest = "x" * MAX_TEXT_BYTES
 
     assert cipher("GB").open(ABOUT, sealed(longest)).text == longest
     assert len(encode(sealed(longest))) < 2_600

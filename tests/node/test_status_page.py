@@ -14,8 +14,8 @@ from node_network import open_network, until
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.node import log as log_module
 from ipchain.node.clock import RunClock
-from ipchain.node.log import MOST_LINES, REASONS, WITHIN_S, Log
-from ipchain.node.status_page import Figure, StatusPage, exposition
+from ipchain.node.log import MAX_LINES_PER_REASON, REASONS, WITHIN_S, Log
+from ipchain.node.status_page import PrometheusMetric, StatusPage, format_prometheus
 from ipchain.scenario_driver.gc_pause import gc_paused
 
 ROOT = Path(__file__).parents[2]
@@ -105,9 +105,9 @@ def test_a_port_that_cannot_be_is_named(port):
 
 
 def test_names_in_figures_cannot_break_out_of_their_quotes():
-    figure = Figure("x", "gauge", "A figure.", [({"name": 'a"} 1\n'}, 2)])
+    figure = PrometheusMetric("x", "gauge", "A figure.", [({"name": 'a"} 1\n'}, 2)])
 
-    assert exposition([figure]).splitlines()[2:] == ['ipchain_x{name="a\\"} 1\\n"} 2']
+    assert format_prometheus([figure]).splitlines()[2:] == ['ipchain_x{name="a\\"} 1\\n"} 2']
 
 
 def test_a_log_has_one_object_a_line_whatever_others_say():
@@ -126,10 +126,10 @@ def test_one_reason_cannot_flood_the_log_and_what_was_left_out_is_counted(monkey
     now = [0.0]
     monkeypatch.setattr(log_module.time, "monotonic", lambda: now[0])
     log = Log("EM", lines.append)
-    for _ in range(MOST_LINES + 30):
+    for _ in range(MAX_LINES_PER_REASON + 30):
         log.note("no-connection", why="")
     log.note("stopping")
-    assert len(lines) == MOST_LINES + 1
+    assert len(lines) == MAX_LINES_PER_REASON + 1
 
     now[0] += WITHIN_S
     log.note("no-connection", why="")

@@ -125,7 +125,7 @@ def test_who_was_in_quarantine_stays_there():
 
 def test_a_quarantine_without_its_mark_would_be_forgotten(monkeypatch):
     """Planted: the store is handed out, and the mark is not put."""
-    monkeypatch.setattr("ipchain.node.storage.quarantine_marks.mark", lambda *_given: None)
+    monkeypatch.setattr("ipchain.node.storage.quarantine_marks.write_mark", lambda *_given: None)
     disk = lost_tail()
     in_quarantine(disk)
 

@@ -19,7 +19,7 @@ from tools import require
 
 from ipchain.errors import InvariantViolation
 from ipchain.node.storage import disk as disk_module
-from ipchain.node.storage.database import SETTINGS, DatabaseFault, Trouble
+from ipchain.node.storage.database import SETTINGS, DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.errors import StorageFull, StorageStopped
 from ipchain.node.storage.opening import create_store, open_store, restore_store
@@ -338,7 +338,7 @@ def test_only_the_thread_that_opened_the_store_may_use_it(node):
 def test_faults_of_the_standard_library_are_told_apart(tmp_path):
     with pytest.raises(DatabaseFault) as caught:
         SqliteDatabase(tmp_path / "nothing")
-    assert caught.value.trouble is Trouble.FAILED
+    assert caught.value.trouble is DatabaseFaultKind.FAILED
     (tmp_path / "garbage").write_bytes(b"x" * 5000)
     database = connected(tmp_path / "garbage")
     for ask in (
@@ -347,7 +347,7 @@ def test_faults_of_the_standard_library_are_told_apart(tmp_path):
     ):
         with pytest.raises(DatabaseFault) as caught:
             ask()
-        assert caught.value.trouble is Trouble.MALFORMED
+        assert caught.value.trouble is DatabaseFaultKind.MALFORMED
     with pytest.raises(InvariantViolation, match="copies-to-its-like"):
         database.copy_into(object())
     database.close()

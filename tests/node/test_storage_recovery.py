@@ -33,7 +33,15 @@ from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import Missing
 from ipchain.node.storage.witness import SLOT_BYTES
 from ipchain.office.messages import BlockRecord
-from ipchain.recovery.diagnosis import RECOVERY, STARTS, Action, StoreFacts, StoreRefused, StoreState, diagnose
+from ipchain.recovery.diagnosis import (
+    ACTIONS_THAT_ALLOW_VOTING,
+    RECOVERY,
+    Action,
+    StoreFacts,
+    StoreRefused,
+    StoreState,
+    diagnose,
+)
 from ipchain.recovery.record_chain import StoreIdentity, digest_of_body
 from ipchain.recovery.record_kinds import StoredRecord
 
@@ -63,7 +71,7 @@ def test_every_row_stands_in_the_table_once():
 
 
 def test_only_what_is_whole_may_vote():
-    assert {one.case for one in RECOVERY if one.action in STARTS} == {
+    assert {one.case for one in RECOVERY if one.action in ACTIONS_THAT_ALLOW_VOTING} == {
         StoreState.NORMAL,
         StoreState.TORN_TAIL,
         StoreState.COPY_DAMAGED,
@@ -71,14 +79,14 @@ def test_only_what_is_whole_may_vote():
 
 
 def test_every_row_that_stops_a_node_tells_a_remedy():
-    assert [one.case for one in RECOVERY if one.action not in STARTS and not one.remedy] == []
+    assert [one.case for one in RECOVERY if one.action not in ACTIONS_THAT_ALLOW_VOTING and not one.remedy] == []
 
 
 def found(disk, case, action, **given):
     """The store, after its row was looked at."""
     one = opened(disk, **given)
     assert (one.found.case, one.found.row.action) == (case, action), str(one.found)
-    assert one.store.may_promise == (action in STARTS)
+    assert one.store.may_promise == (action in ACTIONS_THAT_ALLOW_VOTING)
     return one
 
 

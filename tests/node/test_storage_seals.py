@@ -2,17 +2,17 @@
 
 import pytest
 
-from ipchain.node.storage.witness import SLOT_BYTES, Slot, decode_slot, encode_slot, fresh, statement
+from ipchain.node.storage.witness import SLOT_BYTES, Slot, decode_slot, encode_slot, encode_witness, parse_witness
 from ipchain.recovery.record_chain import (
-    STATION,
-    Entry,
+    CHECKPOINT_INTERVAL,
+    RecordRow,
+    RowPair,
     SecondCopy,
     StoreIdentity,
-    Written,
     check_chain,
+    compute_chain_value,
     digest_of_body,
-    link,
-    seal,
+    seal_record,
 )
 
 GENESIS = StoreIdentity("test", "EM", b"k" * 32).genesis
@@ -22,11 +22,11 @@ BODIES = tuple(b"record %d" % number for number in range(1, 8))
 def chained(bodies=BODIES):
     entries, before = [], GENESIS
     for place, body in enumerate(bodies, 1):
-        one = seal(before, place, place % 2, body)
+        one = seal_record(before, place, place % 2, body)
         entries.append(
-            Entry(
+            RowPair(
                 place,
-                Written(place, one.kind, body, one.digest, before),
+                RecordRow(place, one.kind, body, one.digest, before),
                 SecondCopy(place, one.kind, one.digest, one.chain),
             )
         )
@@ -66,9 +66,13 @@ def test_every_change_of_the_owner_is_another_store():
 
 def test_place_kind_and_past_are_part_of_the_chain():
     digest = digest_of_body(b"x")
-    values = {link(GENESIS, 1, 0, digest), link(GENESIS, 1, 1, digest), link(GENESIS, 2, 0, digest)}
+    values = {
+        compute_chain_value(GENESIS, 1, 0, digest),
+        compute_chain_value(GENESIS, 1, 1, digest),
+        compute_chain_value(GENESIS, 2, 0, digest),
+    }
 
-    assert len(values | {link(digest, 1, 0, digest), digest}) == 5
+    assert len(values | {compute_chain_value(digest, 1, 0, digest), digest}) == 5
 
 
 @pytest.mark.parametrize("place", [1, 4, 7])
@@ -158,13 +162,18 @@ def test_the_bad_tail_begins_where_nothing_valid_follows():
 
 
 def test_a_later_start_needs_a_chain_value_that_was_proven():
-    bodies = tuple(b"%d" % number for number in range(2 * STATION + 10))
+    bodies = tuple(b"%d" % number for number in range(2 * CHECKPOINT_INTERVAL + 10))
     whole = check_chain(chained(bodies), GENESIS)
 
-    assert sorted(whole.stations) == [0, STATION, 2 * STATION]
-    later = check_chain(chained(bodies)[STATION:], whole.stations[STATION], after=STATION)
-    assert later.sound_prefix == bodies[STATION:]
-    assert check_chain(chained(bodies)[STATION:], GENESIS, after=STATION).faults[0].place == STATION + 1
+    assert sorted(whole.stations) == [0, CHECKPOINT_INTERVAL, 2 * CHECKPOINT_INTERVAL]
+    later = check_chain(
+        chained(bodies)[CHECKPOINT_INTERVAL:], whole.stations[CHECKPOINT_INTERVAL], after=CHECKPOINT_INTERVAL
+    )
+    assert later.sound_prefix == bodies[CHECKPOINT_INTERVAL:]
+    assert (
+        check_chain(chained(bodies)[CHECKPOINT_INTERVAL:], GENESIS, after=CHECKPOINT_INTERVAL).faults[0].place
+        == CHECKPOINT_INTERVAL + 1
+    )
 
 
 # ---- the witness --------------------------------------------------------------------------------
@@ -175,15 +184,15 @@ def slots(*places):
 
 
 def test_the_newest_valid_slot_speaks_and_the_other_is_written_next():
-    assert statement(GENESIS, slots(3, 4)).newest == Slot(4, b"\4" * 16)
-    assert [statement(GENESIS, slots(*places)).next_slot for places in ((3, 4), (5, 4), (0, 0))] == [0, 1, 1]
+    assert parse_witness(GENESIS, slots(3, 4)).newest == Slot(4, b"\4" * 16)
+    assert [parse_witness(GENESIS, slots(*places)).next_slot for places in ((3, 4), (5, 4), (0, 0))] == [0, 1, 1]
 
 
 def test_a_torn_slot_leaves_the_other():
     whole = slots(3, 4)
     for torn in range(0, SLOT_BYTES, 512):
         raw = whole[: SLOT_BYTES + torn] + slots(2, 2)[SLOT_BYTES + torn :]
-        said = statement(GENESIS, raw)
+        said = parse_witness(GENESIS, raw)
         if torn == 0:
             assert said.newest.place == 3, "the slot before the last"
         else:
@@ -193,10 +202,10 @@ def test_a_torn_slot_leaves_the_other():
 def test_a_slot_of_another_store_or_size_says_nothing():
     other = StoreIdentity("test", "JP", b"k").genesis
 
-    assert statement(other, slots(3, 4)).newest is None
+    assert parse_witness(other, slots(3, 4)).newest is None
     assert decode_slot(GENESIS, slots(3)[:-1]) is None
-    assert statement(GENESIS, b"").newest is None
-    assert statement(GENESIS, fresh(GENESIS, Slot(0, GENESIS))).newest == Slot(0, GENESIS)
+    assert parse_witness(GENESIS, b"").newest is None
+    assert parse_witness(GENESIS, encode_witness(GENESIS, Slot(0, GENESIS))).newest == Slot(0, GENESIS)
 
 
 def test_every_byte_of_a_slot_is_covered():

@@ -26,15 +26,16 @@ from storage_cases import (
 
 from ipchain.errors import ComputerError, InvariantViolation, UsageError
 from ipchain.node.storage import tables
-from ipchain.node.storage.database import DatabaseFault, Trouble
+from ipchain.node.storage.database import DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.errors import RecordDamaged, StorageFull, StorageStopped
 from ipchain.node.storage.opening import create_store, restore_store
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import Missing
-from ipchain.node.storage.witness import statement
+from ipchain.node.storage.witness import parse_witness
 from ipchain.recovery.diagnosis import StoreRefused, StoreState
-from ipchain.recovery.record_chain import STATION, StoreIdentity, digest_of_body
-from ipchain.recovery.record_kinds import KINDS, StoredRecord, stored
+from ipchain.recovery.record_chain import CHECKPOINT_INTERVAL, StoreIdentity, digest_of_body
+from ipchain.recovery.record_kinds import RECORD_KINDS as KINDS
+from ipchain.recovery.record_kinds import StoredRecord, encode_for_store
 
 SHELF = Path("shelf/copy.db")
 
@@ -71,7 +72,7 @@ def test_the_witness_names_every_append_also_one_without_a_promise():
     store = opened(disk).store
     for _ in range(3):
         store.append([StoredRecord("log", b"a block")])
-        said = statement(IDENTITY.genesis, disk.durable(WITNESS))
+        said = parse_witness(IDENTITY.genesis, disk.durable(WITNESS))
         assert said.newest.place == store.last
 
 
@@ -120,7 +121,7 @@ def test_a_transaction_that_found_no_room_half_way_is_taken_back_first(monkeypat
         honest(database, sealed)
         calls.append(database.in_transaction)
         if len(calls) == 1:
-            raise DatabaseFault(Trouble.FULL, "no room")
+            raise DatabaseFault(DatabaseFaultKind.FULL, "no room")
 
     monkeypatch.setattr(tables, "insert", insert)
     store.append(made_records(3))
@@ -134,12 +135,18 @@ def test_a_transaction_that_found_no_room_half_way_is_taken_back_first(monkeypat
 
 
 def test_any_stretch_can_be_read_and_is_proven():
-    records = made_records(2 * STATION + 20)
+    records = made_records(2 * CHECKPOINT_INTERVAL + 20)
     store = opened(filled_disk(records, one_by_one=False)).store
 
-    for first, last in ((1, 1), (1, 10), (STATION, STATION + 1), (STATION + 1, STATION + 1), (500, len(records))):
+    for first, last in (
+        (1, 1),
+        (1, 10),
+        (CHECKPOINT_INTERVAL, CHECKPOINT_INTERVAL + 1),
+        (CHECKPOINT_INTERVAL + 1, CHECKPOINT_INTERVAL + 1),
+        (500, len(records)),
+    ):
         assert store.read(first, last) == bodies(records[first - 1 : last])
-    more = made_records(STATION, seed=4)
+    more = made_records(CHECKPOINT_INTERVAL, seed=4)
     store.append(more)
     assert store.read(store.last - 3, store.last) == bodies(more[-4:])
 
@@ -474,4 +481,4 @@ def test_a_record_without_a_kind_is_our_mistake():
     from ipchain.consensus.raft.messages import PreVote
 
     with pytest.raises(KeyError):
-        stored(PreVote(term=1, last_index=0, last_term=0))
+        encode_for_store(PreVote(term=1, last_index=0, last_term=0))

@@ -19,7 +19,7 @@ from node_network import PATIENCE_S, mark, open_network, until
 from ipchain.cli.app import main
 from ipchain.node import control_connections, control_readings, control_server, log
 from ipchain.node.control_client import ControlClient, OfficeGone, OfficeOutdated, RequestRefused, connect
-from ipchain.node.control_connections import BEHIND_BYTES, REQUESTS_A_TURN
+from ipchain.node.control_connections import REQUESTS_PER_TURN, THROTTLE_BYTES
 from ipchain.node.control_messages import (
     BlocksTold,
     Copy,
@@ -28,10 +28,10 @@ from ipchain.node.control_messages import (
     Follow,
     ReadBlocks,
     StatusQuery,
-    frame,
+    encode_frame,
     short_address,
 )
-from ipchain.node.control_server import NAME, ControlServer
+from ipchain.node.control_server import SOCKET_NAME, ControlServer
 from ipchain.node.log import Log, LogStream
 from ipchain.node.node import Node
 from ipchain.node.storage.errors import RecordDamaged
@@ -67,7 +67,7 @@ async def serving(folder, reply_bytes=0):
 
 def connected(folder):
     client = socket.socket(socket.AF_UNIX)
-    with short_address(folder / NAME) as address:
+    with short_address(folder / SOCKET_NAME) as address:
         client.connect(address)
     return client
 
@@ -98,7 +98,7 @@ async def until_reason(client, reference, reason):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("asks", [b"", frame(StatusQuery(1)), frame(Follow(1, messages=True)), b"\0\0"])
+@pytest.mark.parametrize("asks", [b"", encode_frame(StatusQuery(1)), encode_frame(Follow(1, messages=True)), b"\0\0"])
 async def test_leaked_connections_leave_an_office_its_files(alone, asks):
     process = alone.start("EM", "--status-port", "0")
     resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (128, 128))
@@ -118,11 +118,11 @@ async def test_leaked_connections_leave_an_office_its_files(alone, asks):
 
 
 async def test_at_the_limit_those_that_never_asked_go_first_and_followers_last(tmp_path, monkeypatch):
-    monkeypatch.setattr(control_connections, "MOST_CLIENTS", 8)
+    monkeypatch.setattr(control_connections, "MAX_CLIENTS", 8)
     async with serving(tmp_path) as (_, node):
         follower, asker = node.connect(), node.connect()
-        follower.send(frame(Follow(1, messages=False)))
-        asker.send(frame(StatusQuery(1)))
+        follower.send(encode_frame(Follow(1, messages=False)))
+        asker.send(encode_frame(StatusQuery(1)))
         await turns()
         idle = [node.connect() for _ in range(20)]
         await turns()
@@ -133,25 +133,25 @@ async def test_a_flood_is_served_in_turns_and_in_order_and_delays_no_other_clien
     async with serving(tmp_path) as (_, node):
         flood, other = node.connect(), node.connect()
         await turns()
-        flood.sendall(b"".join(frame(StatusQuery(call)) for call in range(1, 2_001)))
+        flood.sendall(b"".join(encode_frame(StatusQuery(call)) for call in range(1, 2_001)))
         flood.shutdown(socket.SHUT_WR)
-        other.send(frame(StatusQuery(0)))
+        other.send(encode_frame(StatusQuery(0)))
         while (served := len(node.calls)) < 2_001:
             await turns(1)
-            assert len(node.calls) - served <= REQUESTS_A_TURN
+            assert len(node.calls) - served <= REQUESTS_PER_TURN
         await turns()
         assert node.calls.index(0) <= 1
         assert [call for call in node.calls if call] == list(range(1, 2_001))
-        assert flood.recv(1 << 20).endswith(frame(FileTold(2_000, b"")))
+        assert flood.recv(1 << 20).endswith(encode_frame(FileTold(2_000, b"")))
 
 
 async def test_the_requests_of_a_client_that_does_not_read_wait_until_it_does(tmp_path):
-    async with serving(tmp_path, BEHIND_BYTES // 16) as (_, node):
+    async with serving(tmp_path, THROTTLE_BYTES // 16) as (_, node):
         client = node.connect()
-        client.sendall(frame(StatusQuery(1)) * 400)
+        client.sendall(encode_frame(StatusQuery(1)) * 400)
         await turns(500)
         assert len(node.calls) < 200
-        client.sendall(frame(StatusQuery(2)))
+        client.sendall(encode_frame(StatusQuery(2)))
         while len(node.calls) < 401:
             assert is_open(client)
             await turns(1)
@@ -159,17 +159,17 @@ async def test_the_requests_of_a_client_that_does_not_read_wait_until_it_does(tm
 
 
 async def test_followers_that_do_not_read_share_one_limit(tmp_path, monkeypatch):
-    monkeypatch.setattr(control_connections, "MOST_BEHIND_BYTES", 8 * BEHIND_BYTES)
+    monkeypatch.setattr(control_connections, "MAX_UNREAD_BYTES", 8 * THROTTLE_BYTES)
     async with serving(tmp_path) as (server, node):
         reader, *stuck = followers = [node.connect() for _ in range(5)]
         for one in followers:
-            one.send(frame(Follow(1, messages=False)))
+            one.send(encode_frame(Follow(1, messages=False)))
         await turns()
         for _ in range(200):
-            server.publish_event(0, OfficeStarted("EM", 0, "0" * (BEHIND_BYTES // 16), False))
+            server.publish_event(0, OfficeStarted("EM", 0, "0" * (THROTTLE_BYTES // 16), False))
             await turns(2)
             assert is_open(reader)
-            assert sum(one.unread_bytes for one in server._clients.connected) < 9 * BEHIND_BYTES
+            assert sum(one.unread_bytes for one in server._clients.connected) < 9 * THROTTLE_BYTES
         assert node.notes == ["client-dropped"] * len(stuck)
 
 
@@ -186,7 +186,7 @@ async def test_a_bug_in_an_answer_ends_the_connection_and_only_a_fault_of_the_st
                 await client.standing()
         assert (node.notes, node.failures) == (["request-failed"], [])
         node.standing = damaged
-        node.connect().send(frame(StatusQuery(1)))
+        node.connect().send(encode_frame(StatusQuery(1)))
         await turns()
         assert node.failures == [damage]
 
@@ -208,13 +208,17 @@ async def test_odd_requests_and_clients_that_vanish_change_nothing(alone, monkey
             with pytest.raises(RequestRefused):
                 await em._ask(lambda call, path=path: Copy(call, path or str(alone.folder)), Done)
         await em.show_end(date.max)
-        for last_words in (frame(Copy(1, str(alone.folder / "copy.db"))), frame(StatusQuery(1)) * 500, b"\0\0\1\0half"):
+        for last_words in (
+            encode_frame(Copy(1, str(alone.folder / "copy.db"))),
+            encode_frame(StatusQuery(1)) * 500,
+            b"\0\0\1\0half",
+        ):
             with connected(alone.data("EM")) as client:
                 client.sendall(last_words)
         await turns()
         assert (await em.ask(ContentsQuery("EM", "one"))).disclosed
 
-        monkeypatch.setattr(control_server, "MOST_POSTPONED", 2)
+        monkeypatch.setattr(control_server, "MAX_POSTPONED", 2)
         with monkeypatch.context() as patch:
             patch.setattr(Node, "is_catching_up", True)
             *waiting, third = (asyncio.ensure_future(em.hand_in(DAY, f"{one}", mark(one))) for one in range(3))
@@ -251,7 +255,7 @@ async def test_an_office_works_and_keeps_its_exit_codes_whatever_the_reader_of_i
 
 
 async def test_a_reader_that_wakes_up_learns_how_many_lines_it_lost(monkeypatch):
-    monkeypatch.setattr(log, "MOST_WAITING", 3)
+    monkeypatch.setattr(log, "MAX_QUEUED_TEXTS", 3)
     written, awake = [], threading.Event()
     monkeypatch.setattr(
         log, "os", SimpleNamespace(write=lambda _, raw: awake.wait() and (written.append(raw) or len(raw)))
@@ -270,7 +274,7 @@ async def test_a_reader_that_wakes_up_learns_how_many_lines_it_lost(monkeypatch)
 
 @pytest.mark.slow
 async def test_only_so_many_requests_wait_for_a_block(alone, monkeypatch):
-    monkeypatch.setattr(control_readings, "MOST_WAITING", 2)
+    monkeypatch.setattr(control_readings, "MAX_WAITING", 2)
     async with alone.run_in_process("EM"), alone.client("EM") as em:
         for number in range(2):
             await deposit(em, f"before-{number}")

@@ -49,16 +49,16 @@ def test_the_order_of_checks():
 
 def test_the_limits():
     assert [number(row[1]) for row in table("Limits", "What")] == [
-        limits.MOST_FRAME_BYTES,
-        limits.MOST_STRING_BYTES,
-        limits.MOST_DEPTH,
-        limits.MOST_ITEMS,
-        limits.MOST_ENTRIES,
-        limits.MOST_MEMBERS,
-        limits.MOST_VIEWS_AHEAD,
+        limits.MAX_FRAME_BYTES,
+        limits.MAX_STRING_BYTES,
+        limits.MAX_DEPTH,
+        limits.MAX_ITEMS,
+        limits.MAX_ENTRIES,
+        limits.MAX_MEMBERS,
+        limits.MAX_VIEWS_AHEAD,
         limits.REMEMBERED_FRAMES,
-        limits.MOST_QUEUED,
-        limits.MOST_QUEUED_BYTES,
+        limits.MAX_QUEUED,
+        limits.MAX_QUEUED_BYTES,
     ]
 
 

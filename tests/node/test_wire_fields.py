@@ -15,12 +15,12 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.node.wire.fields import FIELDS, Code, Fields, Flag, Many, Number, Octets
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS
-from ipchain.node.wire.limits import MOST_MEMBERS, MOST_STRING_BYTES
+from ipchain.node.wire.limits import MAX_MEMBERS, MAX_STRING_BYTES
 from ipchain.node.wire.reasons import Reason
 from ipchain.office.messages import Relay
 
 LARGEST_HEIGHT = 2**63 - 1
-LONG = b"z" * (MOST_STRING_BYTES + 1)
+LONG = b"z" * (MAX_STRING_BYTES + 1)
 
 OUTSIDE = {
     Number: lambda number: (number.least - 1, number.most + 1, -(2**63), 2**63, 2**64 - 1),
@@ -187,7 +187,7 @@ def test_signers_stand_in_rising_order_each_once_with_one_signature(certificate,
     assert wire.reason(wire.frame(message)) is (None if admitted else Reason.RANGE)
 
 
-@pytest.mark.parametrize(("count", "reason"), [(676, None), (MOST_MEMBERS + 1, Reason.SHAPE)])
+@pytest.mark.parametrize(("count", "reason"), [(676, None), (MAX_MEMBERS + 1, Reason.SHAPE)])
 def test_no_more_signers_than_members_can_be(count, reason):
     letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
     codes = [one + two for one in letters for two in letters]
@@ -265,7 +265,7 @@ def test_a_struct_with_a_field_that_has_no_range_is_our_own_mistake():
 @pytest.mark.parametrize(("length", "reason"), [(-1, None), (0, None), (1, Reason.STRING_LENGTH)])
 def test_a_body_is_at_most_192_kib(length, reason):
     wire = WireHarness()
-    message = Relay((SignedTransaction(LONG[: MOST_STRING_BYTES + length], bytes(64)),))
+    message = Relay((SignedTransaction(LONG[: MAX_STRING_BYTES + length], bytes(64)),))
 
     assert wire.reason(wire.frame(message)) is reason
 

@@ -94,7 +94,7 @@ def with_instead(check, *instead):
 @pytest.mark.parametrize(
     ("where", "name", "instead", "inputs", "told"),
     [
-        (prescan, "values_in", raises, 300, "ValueError: planted"),
+        (prescan, "count_payload_values", raises, 300, "ValueError: planted"),
         (ReplayWindow, "use_up", raises, 300, "ValueError: planted"),
         (checks, "CHECKS", with_instead(checks.decode, bare_decode), 300, "ValidationError"),
         (checks, "CHECKS", with_instead(checks.canonical), 1_000, "not canonical"),

@@ -23,7 +23,7 @@ from ipchain.encoding import encode
 from ipchain.node.wire import prescan
 from ipchain.node.wire.fields import FIELDS
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.kinds import KINDS, kinds_of
+from ipchain.node.wire.kinds import KINDS, list_message_kinds
 
 HEADER = struct.Struct(">4s B B B 8s I H H Q Q Q I")
 
@@ -101,7 +101,7 @@ def test_any_message_is_plain_messagepack_and_comes_back_equal(message):
     assert msgpack.packb(plain(message)) == payload
     assert isinstance(answer, Envelope), answer
     assert answer.message == message
-    assert prescan.values_in(payload) == count(plain(message))
+    assert prescan.count_payload_values(payload) == count(plain(message))
 
 
 def count(value):
@@ -113,7 +113,7 @@ def test_no_two_rows_share_a_number_and_a_version():
 
 
 def test_a_protocol_speaks_its_own_kinds_and_those_of_every_office():
-    spoken = [{kind.name for kind in kinds_of(protocol)} for protocol in MODELS]
+    spoken = [{kind.name for kind in list_message_kinds(protocol)} for protocol in MODELS]
     every = {"relay", "recall", "recalled", "record-wanted", "record-given", "gone", "start-hints", "peer-report"}
     every |= {"endorsement-wanted", "endorsement-given"}
 

@@ -8,7 +8,7 @@ from wire_samples import SAMPLES
 
 from ipchain.node.wire.inbox import Envelope, Inbox
 from ipchain.node.wire.kinds import Traffic
-from ipchain.node.wire.limits import MOST_FRAME_BYTES, MOST_QUEUED, MOST_QUEUED_BYTES
+from ipchain.node.wire.limits import MAX_FRAME_BYTES, MAX_QUEUED, MAX_QUEUED_BYTES
 
 CONSENSUS, SYNC, CLIENT = Traffic
 
@@ -57,40 +57,40 @@ def test_within_a_class_peers_take_turns_and_each_keeps_its_order():
 
 def test_a_full_queue_of_one_peer_does_not_delay_another():
     inbox = Inbox()
-    for number in range(MOST_QUEUED):
+    for number in range(MAX_QUEUED):
         inbox.put(envelope(number, LIAR))
     inbox.put(envelope(7_777, PEER))
 
     assert [inbox.take().sequence for _ in range(2)] == [0, 7_777]
 
 
-@pytest.mark.parametrize(("count", "lost"), [(MOST_QUEUED - 1, 0), (MOST_QUEUED, 0), (MOST_QUEUED + 1, 1)])
+@pytest.mark.parametrize(("count", "lost"), [(MAX_QUEUED - 1, 0), (MAX_QUEUED, 0), (MAX_QUEUED + 1, 1)])
 @pytest.mark.parametrize("traffic", Traffic)
 def test_at_most_1024_wait_of_one_peer_and_class(traffic, count, lost):
     inbox = Inbox()
     kept = [inbox.put(envelope(number, traffic=traffic)) for number in range(count)]
 
     assert kept.count(False) == lost == inbox.dropped[PEER, traffic]
-    assert inbox.waiting(PEER, traffic)[0] == min(count, MOST_QUEUED)
+    assert inbox.waiting(PEER, traffic)[0] == min(count, MAX_QUEUED)
 
 
 @pytest.mark.parametrize("traffic", Traffic)
 def test_at_most_8_mebibytes_wait_of_one_peer_and_class(traffic):
     inbox = Inbox()
-    full = MOST_QUEUED_BYTES // MOST_FRAME_BYTES
-    assert all(inbox.put(envelope(number, traffic=traffic, size_bytes=MOST_FRAME_BYTES)) for number in range(full))
-    assert inbox.waiting(PEER, traffic) == (full, MOST_QUEUED_BYTES)
+    full = MAX_QUEUED_BYTES // MAX_FRAME_BYTES
+    assert all(inbox.put(envelope(number, traffic=traffic, size_bytes=MAX_FRAME_BYTES)) for number in range(full))
+    assert inbox.waiting(PEER, traffic) == (full, MAX_QUEUED_BYTES)
 
     assert not inbox.put(envelope(full, traffic=traffic, size_bytes=107))
-    assert inbox.waiting(PEER, traffic)[1] <= MOST_QUEUED_BYTES
+    assert inbox.waiting(PEER, traffic)[1] <= MAX_QUEUED_BYTES
 
 
 def test_a_client_loses_its_oldest():
     inbox = Inbox()
-    for number in range(MOST_QUEUED + 3):
+    for number in range(MAX_QUEUED + 3):
         inbox.put(envelope(number, traffic=CLIENT))
 
-    assert numbers(taken(inbox)) == list(range(3, MOST_QUEUED + 3))
+    assert numbers(taken(inbox)) == list(range(3, MAX_QUEUED + 3))
     assert inbox.dropped == {(PEER, CLIENT): 3}
 
 
@@ -98,7 +98,7 @@ def test_a_large_one_of_a_client_pushes_out_as_many_as_it_needs():
     inbox = Inbox()
     for number in range(83):
         assert inbox.put(envelope(number, traffic=CLIENT, size_bytes=100_000))
-    assert not inbox.put(envelope(99, traffic=CLIENT, size_bytes=MOST_FRAME_BYTES))
+    assert not inbox.put(envelope(99, traffic=CLIENT, size_bytes=MAX_FRAME_BYTES))
 
     assert inbox.dropped == {(PEER, CLIENT): 2}, "8 MiB - 83 * 100,000 were free, twice 100,000 more are needed"
     assert numbers(taken(inbox)) == [*range(2, 83), 99]
@@ -107,10 +107,10 @@ def test_a_large_one_of_a_client_pushes_out_as_many_as_it_needs():
 @pytest.mark.parametrize("traffic", [CONSENSUS, SYNC])
 def test_consensus_and_sync_lose_the_newest_and_are_never_reordered(traffic):
     inbox = Inbox()
-    for number in range(MOST_QUEUED + 3):
+    for number in range(MAX_QUEUED + 3):
         inbox.put(envelope(number, traffic=traffic))
 
-    assert numbers(taken(inbox)) == list(range(MOST_QUEUED))
+    assert numbers(taken(inbox)) == list(range(MAX_QUEUED))
     assert inbox.dropped == {(PEER, traffic): 3}
 
 
@@ -120,7 +120,7 @@ def test_consensus_and_sync_lose_the_newest_and_are_never_reordered(traffic):
     st.lists(
         st.one_of(
             st.none(),
-            st.tuples(st.sampled_from(OFFICES), st.sampled_from(list(Traffic)), st.integers(107, MOST_FRAME_BYTES)),
+            st.tuples(st.sampled_from(OFFICES), st.sampled_from(list(Traffic)), st.integers(107, MAX_FRAME_BYTES)),
         ),
         max_size=200,
     )

@@ -4,12 +4,12 @@ import pytest
 from wire_harness import INSTANCE, PEER, THIRD, WireHarness
 from wire_samples import SAMPLES
 
-from ipchain.node.wire.last_heard import SignedHeader, counted, header_in
+from ipchain.node.wire.last_heard import SignedHeader, encode_record_count, verify_frame_proof
 
 
 def heard(wire, records, life=INSTANCE, by=PEER):
     """The proof that ME holds after a frame from a peer with this many records; None: it is not voting."""
-    said = 0 if records is None else counted(records)
+    said = 0 if records is None else encode_record_count(records)
     wire.open(wire.frame(SAMPLES["prepare"], by=by, records=said, instance=life), by)
     return wire.opener.latest_of(by)
 
@@ -19,7 +19,7 @@ def test_the_frame_with_the_most_records_is_kept_as_proof():
     assert wire.opener.latest_of(PEER) == b""
     for records in (3, 7, 5):
         shown = heard(wire, records)
-    assert header_in(shown, wire.consortium, PEER) == SignedHeader(INSTANCE, counted(7))
+    assert verify_frame_proof(shown, wire.consortium, PEER) == SignedHeader(INSTANCE, encode_record_count(7))
 
 
 def test_a_frame_that_was_refused_is_not_remembered():
@@ -34,5 +34,5 @@ def test_a_proof_cannot_be_forged(place):
     wire = WireHarness()
     shown = bytearray(heard(wire, 7))
     shown[place] ^= 1
-    assert header_in(bytes(shown), wire.consortium, PEER) is None
-    assert header_in(heard(wire, 7, by=THIRD), wire.consortium, PEER) is None
+    assert verify_frame_proof(bytes(shown), wire.consortium, PEER) is None
+    assert verify_frame_proof(heard(wire, 7, by=THIRD), wire.consortium, PEER) is None

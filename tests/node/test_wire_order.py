@@ -11,7 +11,7 @@ from ipchain.names import OfficeId
 from ipchain.node.wire import prescan
 from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, LEAST_FRAME_BYTES, Header
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.limits import BAD_SIGNATURES, MOST_FRAME_BYTES, REMEMBERED_FRAMES
+from ipchain.node.wire.limits import BAD_SIGNATURES, MAX_FRAME_BYTES, REMEMBERED_FRAMES
 from ipchain.node.wire.rate_limit import Budgets, Rate
 from ipchain.node.wire.reasons import MEANING, Reason, WireError
 
@@ -48,8 +48,8 @@ def test_length_comes_before_everything(wire):
     assert wire.reason(b"") is Reason.LENGTH
     assert wire.reason(bytes(LEAST_FRAME_BYTES - 1)) is Reason.LENGTH
     assert wire.reason(bytes(LEAST_FRAME_BYTES)) is Reason.MAGIC
-    assert wire.reason(bytes(MOST_FRAME_BYTES)) is Reason.MAGIC
-    assert wire.reason(bytes(MOST_FRAME_BYTES + 1)) is Reason.LENGTH
+    assert wire.reason(bytes(MAX_FRAME_BYTES)) is Reason.MAGIC
+    assert wire.reason(bytes(MAX_FRAME_BYTES + 1)) is Reason.LENGTH
     assert wire.reason(bytes(10_000_000)) is Reason.LENGTH
 
 
@@ -119,10 +119,10 @@ def test_every_reason_has_a_test_and_a_meaning():
 def spy(monkeypatch, wire):
     """Records which expensive steps run."""
     taken = []
-    scan = prescan.values_in
+    scan = prescan.count_payload_values
     decoders = {kind: Noting(decoder, taken) for kind, decoder in wire.opener._receiver.decoders.items()}
     monkeypatch.setattr(wire.opener._receiver, "decoders", decoders)
-    monkeypatch.setattr(prescan, "values_in", lambda payload: taken.append("scan") or scan(payload))
+    monkeypatch.setattr(prescan, "count_payload_values", lambda payload: taken.append("scan") or scan(payload))
     return taken
 
 

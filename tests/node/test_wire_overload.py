@@ -11,7 +11,7 @@ from node_network import mark, open_network, until
 from ipchain.names import SECOND
 from ipchain.node import node as inside
 from ipchain.node.mqtt import port as overload
-from ipchain.node.mqtt.port import Overload, Relief
+from ipchain.node.mqtt.port import LoadShedding, Overload
 from ipchain.node.wire import inbox
 from ipchain.office.queries import RightQuery
 
@@ -21,7 +21,7 @@ DAY = datetime.now(UTC).date()
 def test_only_what_lasts_is_relieved_and_what_waits_is_let_go_once_in_a_while():
     one = Overload()
     seen = [one.look(now * SECOND // 2, is_half_full=now != 3) for now in range(14)]
-    none, less, go = Relief
+    none, less, go = LoadShedding
     assert seen == [none] * 8 + [less] * 4 + [go, less]
     assert one.look(8 * SECOND, is_half_full=True) is go
     assert one.look(9 * SECOND, is_half_full=False) is none
@@ -30,8 +30,8 @@ def test_only_what_lasts_is_relieved_and_what_waits_is_let_go_once_in_a_while():
 @pytest.mark.slow
 def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, monkeypatch):
     """The queue limit is lowered to sixteen messages, and the time limit to almost nothing."""
-    monkeypatch.setattr(inbox, "MOST_QUEUED", 16)
-    monkeypatch.setattr(overload, "LONG_US", 1)
+    monkeypatch.setattr(inbox, "MAX_QUEUED", 16)
+    monkeypatch.setattr(overload, "OVERLOAD_STEP_US", 1)
     monkeypatch.setattr(inside, "BACKLOG_CHECK_EVERY_S", 0.02)
 
     async def play(network):
@@ -51,7 +51,7 @@ def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, m
             slow.host.resume()
             await until(lambda: has(ru, number))
             await until(takes_work)
-            slow.port._overload.relief = Relief.LESS_WORK
+            slow.port._overload.relief = LoadShedding.LESS_WORK
             assert slow.refuses_work()[0] == "overloaded"
 
     async def has(client, number):

@@ -196,7 +196,7 @@ def always(answer):
 @pytest.mark.parametrize(
     ("where", "name", "instead"),
     [
-        (prescan, "values_in", always(1)),
+        (prescan, "count_payload_values", always(1)),
         (PeerBuckets, "pay", always(True)),
         (PeerBuckets, "pay", always(False)),
         (ReplayWindow, "seen", always(None)),

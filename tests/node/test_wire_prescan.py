@@ -13,8 +13,8 @@ from wire_strategies import ANY_MESSAGE
 
 from ipchain.encoding import encode
 from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
-from ipchain.node.wire.limits import MOST_DEPTH, MOST_ITEMS, MOST_STRING_BYTES
-from ipchain.node.wire.prescan import values_in
+from ipchain.node.wire.limits import MAX_DEPTH, MAX_ITEMS, MAX_STRING_BYTES
+from ipchain.node.wire.prescan import count_payload_values
 from ipchain.node.wire.reasons import Reason
 
 ROOM = MOST_PAYLOAD_BYTES
@@ -45,7 +45,7 @@ def test_a_bomb_is_refused_in_no_time_and_no_room(attack):
     """Limits stand before allocation: 5 ms and 64 KiB are far above what it takes."""
     tracemalloc.start()
     begun = time.thread_time()
-    answer = values_in(attack)
+    answer = count_payload_values(attack)
     took = time.thread_time() - begun
     _, peak = tracemalloc.get_traced_memory()
     tracemalloc.stop()
@@ -90,7 +90,7 @@ def test_a_longer_form_than_needed_is_refused(raw):
     payload = bytes.fromhex(raw)
     msgpack.unpackb(payload)  # the reference takes it
 
-    assert values_in(payload) is Reason.NOT_MINIMAL
+    assert count_payload_values(payload) is Reason.NOT_MINIMAL
 
 
 @pytest.mark.parametrize("raw", MINIMAL)
@@ -98,7 +98,7 @@ def test_the_shortest_form_is_admitted(raw):
     payload = bytes.fromhex(raw)
 
     assert msgpack.packb(msgpack.unpackb(payload)) == payload
-    assert values_in(payload) == 1
+    assert count_payload_values(payload) == 1
 
 
 @pytest.mark.parametrize(
@@ -127,7 +127,7 @@ def test_the_shortest_form_is_admitted(raw):
     ],
 )
 def test_what_has_no_place_in_a_message_is_named(raw, reason):
-    assert values_in(bytes.fromhex(raw)) is reason
+    assert count_payload_values(bytes.fromhex(raw)) is reason
 
 
 # ---- the limits, just below, on and just above --------------------------------------------------
@@ -135,15 +135,15 @@ def test_what_has_no_place_in_a_message_is_named(raw, reason):
 
 @pytest.mark.parametrize(("depth", "answer"), [(15, 16), (16, 17), (17, Reason.DEPTH)])
 def test_depth(depth, answer):
-    assert MOST_DEPTH == 16
-    assert values_in(b"\x91" * depth + b"\x00") == answer
+    assert MAX_DEPTH == 16
+    assert count_payload_values(b"\x91" * depth + b"\x00") == answer
 
 
 def test_depth_counts_what_is_open_and_not_what_was():
-    assert values_in(msgpack.packb([[], [[]], [[[]]], [1, [2, [3]]]])) == 13
-    assert values_in(msgpack.packb([nested(14)] * 3)) == 1 + 3 * 15
-    assert values_in(msgpack.packb([nested(15)] * 3)) == 1 + 3 * 16
-    assert values_in(msgpack.packb([1, nested(16)])) is Reason.DEPTH
+    assert count_payload_values(msgpack.packb([[], [[]], [[[]]], [1, [2, [3]]]])) == 13
+    assert count_payload_values(msgpack.packb([nested(14)] * 3)) == 1 + 3 * 15
+    assert count_payload_values(msgpack.packb([nested(15)] * 3)) == 1 + 3 * 16
+    assert count_payload_values(msgpack.packb([1, nested(16)])) is Reason.DEPTH
 
 
 def nested(depth):
@@ -155,18 +155,21 @@ def nested(depth):
 
 @pytest.mark.parametrize(("items", "answer"), [(8_191, 8_191), (8_192, 8_192), (8_193, Reason.ITEMS)])
 def test_items(items, answer):
-    assert MOST_ITEMS == 8_192
-    assert values_in(msgpack.packb([0] * (items - 1))) == answer
-    assert values_in(msgpack.packb([[0] * ((items - 1) // 2 - 1), [0] * (items - 2 - (items - 1) // 2)])) == answer
+    assert MAX_ITEMS == 8_192
+    assert count_payload_values(msgpack.packb([0] * (items - 1))) == answer
+    assert (
+        count_payload_values(msgpack.packb([[0] * ((items - 1) // 2 - 1), [0] * (items - 2 - (items - 1) // 2)]))
+        == answer
+    )
 
 
 @pytest.mark.parametrize(("length", "fits"), [(-1, True), (0, True), (1, False)])
 @pytest.mark.parametrize("of", [bytes, str])
 def test_strings(length, fits, of):
-    long = MOST_STRING_BYTES + length
+    long = MAX_STRING_BYTES + length
     payload = msgpack.packb(b"x" * long if of is bytes else "x" * long)
 
-    assert values_in(payload) == (1 if fits else Reason.STRING_LENGTH)
+    assert count_payload_values(payload) == (1 if fits else Reason.STRING_LENGTH)
 
 
 # ---- agreement with the reference ---------------------------------------------------------------
@@ -196,9 +199,9 @@ def count_of(value):
 @settings(max_examples=120, deadline=None)
 @given(VALUES)
 def test_what_the_reference_writes_without_maps_and_floats_is_admitted(value):
-    expected = count_of(value) if depth_of(value) <= MOST_DEPTH else Reason.DEPTH
+    expected = count_of(value) if depth_of(value) <= MAX_DEPTH else Reason.DEPTH
 
-    assert values_in(msgpack.packb(value)) == expected
+    assert count_payload_values(msgpack.packb(value)) == expected
 
 
 def reference_admits(payload):
@@ -217,7 +220,7 @@ def reference_admits(payload):
         same = msgpack.packb(value, unicode_errors="surrogateescape") == payload
     except (ValueError, OverflowError, msgpack.UnpackException):
         return False
-    return same and not holds_stranger(value) and depth_of(value) <= MOST_DEPTH and count_of(value) <= MOST_ITEMS
+    return same and not holds_stranger(value) and depth_of(value) <= MAX_DEPTH and count_of(value) <= MAX_ITEMS
 
 
 def holds_stranger(value):
@@ -234,7 +237,7 @@ def holds_stranger(value):
 @example(b"\xd6\xff\x00\x00\x00\x00")
 @example(b"\xcc\x80")
 def test_raw_bytes_are_admitted_exactly_when_the_reference_would_write_them_so(payload):
-    assert isinstance(values_in(payload), int) == reference_admits(payload)
+    assert isinstance(count_payload_values(payload), int) == reference_admits(payload)
 
 
 @pytest.mark.slow
@@ -247,7 +250,7 @@ def test_mutated_messages_are_admitted_exactly_when_the_reference_would_write_th
         raw[place] = data.draw(st.integers(0, 255))
     payload = bytes(raw)
 
-    assert isinstance(values_in(payload), int) == reference_admits(payload)
+    assert isinstance(count_payload_values(payload), int) == reference_admits(payload)
 
 
 @pytest.mark.slow
@@ -256,7 +259,7 @@ def test_mutated_messages_are_admitted_exactly_when_the_reference_would_write_th
 def test_every_beginning_of_a_message_is_truncated(message):
     payload = encode(message)
 
-    assert {values_in(payload[:end]) for end in range(min(len(payload), 400))} == {Reason.TRUNCATED}
+    assert {count_payload_values(payload[:end]) for end in range(min(len(payload), 400))} == {Reason.TRUNCATED}
 
 
 @pytest.mark.sampled(4)
@@ -265,7 +268,7 @@ def test_every_first_byte_has_a_meaning(first):
     """Alone, and with zeros behind it: the answer is a count or a reason, never an exception."""
     for behind in (0, 1, 2, 4, 8, 64):
         payload = bytes([first]) + bytes(behind)
-        answer = values_in(payload)
+        answer = count_payload_values(payload)
         assert isinstance(answer, int | Reason)
         assert isinstance(answer, int) == reference_admits(payload)
 
@@ -275,7 +278,7 @@ def test_the_scan_does_not_use_the_stack_of_python():
     limit = sys.getrecursionlimit()
     try:
         sys.setrecursionlimit(len(inspect.stack()) + 30)
-        assert values_in(b"\x91" * ROOM) is Reason.DEPTH
-        assert values_in(msgpack.packb(nested(MOST_DEPTH))) == MOST_DEPTH + 1
+        assert count_payload_values(b"\x91" * ROOM) is Reason.DEPTH
+        assert count_payload_values(msgpack.packb(nested(MAX_DEPTH))) == MAX_DEPTH + 1
     finally:
         sys.setrecursionlimit(limit)

@@ -12,8 +12,8 @@ from ipchain.node.wire.checks import SignatureFailures
 from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS, Traffic
-from ipchain.node.wire.limits import BAD_SIGNATURES, KIB, MIB, MOST_FRAME_BYTES, MOST_ITEMS, MUTE_US
-from ipchain.node.wire.rate_limit import STANDARD, Bucket, Budgets, PeerBuckets, Rate, checking_us
+from ipchain.node.wire.limits import BAD_SIGNATURES, KIB, MAX_FRAME_BYTES, MAX_ITEMS, MIB, MUTE_US
+from ipchain.node.wire.rate_limit import STANDARD, Bucket, Budgets, PeerBuckets, Rate, estimate_checking_us
 from ipchain.node.wire.reasons import Reason
 from ipchain.office.messages import Relay
 
@@ -84,9 +84,9 @@ def test_never_more_than_burst_and_rate_together(per_second, burst, asked):
 
 def test_a_budget_that_no_frame_fits_is_our_own_mistake():
     with pytest.raises(InvariantViolation):
-        Budgets(sync=Rate(1, MOST_FRAME_BYTES - 1))
+        Budgets(sync=Rate(1, MAX_FRAME_BYTES - 1))
     with pytest.raises(InvariantViolation):
-        Budgets(checking=Rate(1, checking_us(MOST_FRAME_BYTES) - 1))
+        Budgets(checking=Rate(1, estimate_checking_us(MAX_FRAME_BYTES) - 1))
     with pytest.raises(InvariantViolation):
         Rate(0, 1)
 
@@ -115,7 +115,7 @@ def test_sync_is_counted_in_bytes(bytes_over, paid):
 def test_what_is_refused_costs_nothing():
     buckets = PeerBuckets(Budgets(client=Rate(1, 1)))
     assert buckets.pay(Traffic.CLIENT, 200, 0)
-    refused = [buckets.pay(Traffic.CLIENT, MOST_FRAME_BYTES, 0) for _ in range(100_000)]
+    refused = [buckets.pay(Traffic.CLIENT, MAX_FRAME_BYTES, 0) for _ in range(100_000)]
 
     assert not any(refused)
     assert buckets.pay(Traffic.CONSENSUS, 200, 0), "checking was not charged for them"
@@ -129,20 +129,20 @@ def test_checking_takes_at_most_its_share_whatever_the_mixture():
     for now in range(0, 10 * SECOND, 100):
         for traffic in Traffic:
             if buckets.pay(traffic, 200, now):
-                spent += checking_us(200)
+                spent += estimate_checking_us(200)
     assert 3_900_000 < spent <= 400_000 + 4_000_000
 
 
 def test_many_small_values_are_paid_for_after_the_scan():
     """A frame full of tiny values is cheap to receive and dear to scan; the next ones wait until it is earned."""
     wire = WireHarness(budgets=Budgets(consensus=GENEROUS))
-    dense = b"\xdc\x1f\xff" + bytes(MOST_ITEMS - 1)
+    dense = b"\xdc\x1f\xff" + bytes(MAX_ITEMS - 1)
     kind = next(kind for kind in KINDS if kind.name == "prepare")
     reasons = [wire.reason(wire.frame(payload=dense, kind=kind)) for _ in range(100)]
     scanned = reasons.count(Reason.SHAPE)
 
     assert set(reasons) == {Reason.SHAPE, Reason.BUDGET}
-    assert scanned == -(-400_000 // (checking_us(MOST_ITEMS + 2 + 107) + MOST_ITEMS))
+    assert scanned == -(-400_000 // (estimate_checking_us(MAX_ITEMS + 2 + 107) + MAX_ITEMS))
 
 
 @pytest.mark.slow
@@ -184,8 +184,8 @@ def test_a_flood_of_rightly_signed_frames_is_held_to_rate_and_burst():
 
 
 def test_the_largest_honest_page_of_decisions_fits_the_burst_of_sync():
-    assert STANDARD.sync.burst >= 32 * MOST_FRAME_BYTES
-    assert STANDARD.checking.burst >= 32 * checking_us(MOST_FRAME_BYTES)
+    assert STANDARD.sync.burst >= 32 * MAX_FRAME_BYTES
+    assert STANDARD.checking.burst >= 32 * estimate_checking_us(MAX_FRAME_BYTES)
 
 
 # ---- muting -------------------------------------------------------------------------------------
@@ -269,4 +269,4 @@ def test_every_kind_has_a_class_and_the_heavy_ones_are_sync():
     assert of_class[Traffic.CLIENT] == may_wait, "what may wait behind everything else"
     assert {"catch-up", "decided", "batch-wanted", "batch-given", "record-given"} <= of_class[Traffic.SYNC]
     assert {"prepare", "commit", "append-entries", "request-vote", "view-change"} <= of_class[Traffic.CONSENSUS]
-    assert MOST_PAYLOAD_BYTES < MOST_FRAME_BYTES
+    assert MOST_PAYLOAD_BYTES < MAX_FRAME_BYTES

@@ -26,7 +26,7 @@ from wire_samples import SAMPLES, plain
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.keys import Ed25519Verifier
-from ipchain.node.wire.frame import HEADER_BYTES, PURPOSE, Header, network_tag, pack, statement, unpack
+from ipchain.node.wire.frame import HEADER_BYTES, PURPOSE, Header, build_frame_statement, network_tag, pack, unpack
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.members import Consortium, EpochMembers
@@ -185,7 +185,7 @@ def test_across_kinds(heard):
 def test_across_purposes(heard):
     """A frame's signature is none of a vote or a transaction over the same bytes."""
     wire, _, frame = heard
-    said = statement(wire.protocol, unpack(frame), frame[:HEADER_BYTES], frame[HEADER_BYTES:-64])
+    said = build_frame_statement(wire.protocol, unpack(frame), frame[:HEADER_BYTES], frame[HEADER_BYTES:-64])
     verifier = wire.epoch_members.verifier
 
     assert verifier.verify(PEER, PURPOSE, said, frame[-64:])
@@ -212,7 +212,7 @@ def test_a_header_field_that_the_signature_did_not_cover_would_show_here():
     for field, value in others.items():
         assert value != getattr(header, field)
         changed = header._replace(**{field: value})
-        said = statement("pbft", changed, pack(changed), frame[HEADER_BYTES:-64])
+        said = build_frame_statement("pbft", changed, pack(changed), frame[HEADER_BYTES:-64])
         assert not wire.epoch_members.verifier.verify(PEER, PURPOSE, said, frame[-64:]), field
 
 

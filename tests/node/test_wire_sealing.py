@@ -31,12 +31,12 @@ from ipchain.node.wire.frame import (
     LEAST_FRAME_BYTES,
     MOST_PAYLOAD_BYTES,
     Header,
-    frames_of,
     network_tag,
+    split_frames,
     unpack,
 )
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.limits import MOST_ENTRIES, MOST_FRAME_BYTES
+from ipchain.node.wire.limits import MAX_ENTRIES, MAX_FRAME_BYTES
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.opener import Opener
 from ipchain.node.wire.reasons import Reason
@@ -109,7 +109,7 @@ def test_a_frame_of_at_most_256_kib_is_sealed_and_opened(over, fits):
     sealer = wire.sealer()
     if fits:
         frame = sealer.seal(message)
-        assert len(frame) == MOST_FRAME_BYTES + over
+        assert len(frame) == MAX_FRAME_BYTES + over
         assert isinstance(wire.open(frame), Envelope)
     else:
         with pytest.raises(Unsendable) as told:
@@ -126,7 +126,7 @@ def test_a_frame_of_at_most_256_kib_is_sealed_and_opened(over, fits):
         (pbft.Prepare(2**53 + 1, 1, bytes(32), bytes(64)), Reason.RANGE),
         (pbft.Prepare(1, 1, bytes(31), bytes(64)), Reason.RANGE),
         (pbft.BatchGiven(1, Batch(OfficeId("au"), 0, ())), Reason.RANGE),
-        (pbft.BatchGiven(1, Batch(PEER, 0, (SignedTransaction(b"x", bytes(64)),) * (MOST_ENTRIES + 1))), Reason.RANGE),
+        (pbft.BatchGiven(1, Batch(PEER, 0, (SignedTransaction(b"x", bytes(64)),) * (MAX_ENTRIES + 1))), Reason.RANGE),
         (raft.AppendEntries(5, 1, 1, (raft.Entry(5, Batch(PEER, 0, ())),) * 1_500, 1), Reason.ITEMS),
     ],
 )
@@ -144,7 +144,7 @@ def test_what_every_member_would_refuse_is_not_sealed(message, reason):
 
 def test_as_many_entries_as_the_limit_names_do_fit():
     wire = WireHarness()
-    full = Batch(PEER, 0, tuple(SignedTransaction(b"%d" % i, bytes(64)) for i in range(MOST_ENTRIES)))
+    full = Batch(PEER, 0, tuple(SignedTransaction(b"%d" % i, bytes(64)) for i in range(MAX_ENTRIES)))
 
     assert isinstance(wire.open(wire.sealer().seal(pbft.BatchGiven(1, full))), Envelope)
     assert isinstance(wire.open(wire.sealer(THIRD).seal(Relay(full.entries)), THIRD), Envelope)
@@ -253,34 +253,34 @@ def test_frames_behind_each_other_come_apart_again():
     wire = WireHarness()
     frames = [wire.frame(SAMPLES[name]) for name in ("prepare", "relay", "new-view", "status")]
 
-    assert list(frames_of(b"".join(frames))) == frames
-    assert list(frames_of(frames[0])) == frames[:1]
+    assert list(split_frames(b"".join(frames))) == frames
+    assert list(split_frames(frames[0])) == frames[:1]
 
 
 def test_what_is_no_frame_comes_out_as_one_last_piece_and_is_refused():
     wire = WireHarness()
     good = wire.frame(VOTE)
     for rest in (b"x", b"ipch", b"garbage" * 40, good[:-1], b"ipch" + bytes(200), good[:39] + b"\xff" * 80):
-        pieces = list(frames_of(good + rest))
+        pieces = list(split_frames(good + rest))
         assert pieces == [good, rest]
         assert wire.reason(rest) is not None
 
 
 def test_a_publish_above_the_limit_and_an_empty_one_are_single_pieces():
-    large = bytes(MOST_FRAME_BYTES + 1)
+    large = bytes(MAX_FRAME_BYTES + 1)
 
-    assert list(frames_of(large)) == [large]
-    assert list(frames_of(b"")) == [b""]
+    assert list(split_frames(large)) == [large]
+    assert list(split_frames(b"")) == [b""]
     assert WireHarness().reason(b"") is Reason.LENGTH
 
 
 def test_a_publish_has_no_more_pieces_than_smallest_frames_fit():
     wire = WireHarness()
     smallest = wire.frame(payload=b"\x00", kind=None, message=VOTE)
-    pieces = list(frames_of(smallest * (MOST_FRAME_BYTES // LEAST_FRAME_BYTES)))
+    pieces = list(split_frames(smallest * (MAX_FRAME_BYTES // LEAST_FRAME_BYTES)))
 
     assert len(smallest) == LEAST_FRAME_BYTES
-    assert len(pieces) == MOST_FRAME_BYTES // LEAST_FRAME_BYTES
+    assert len(pieces) == MAX_FRAME_BYTES // LEAST_FRAME_BYTES
 
 
 @pytest.mark.sampled(2)

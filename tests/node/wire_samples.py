@@ -20,7 +20,7 @@ from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, Header
-from ipchain.node.wire.last_heard import SHOWN_BYTES, Recall, Recalled
+from ipchain.node.wire.last_heard import FRAME_PROOF_BYTES, Recall, Recalled
 from ipchain.node.wire.node_messages import (
     EndorsementGiven,
     EndorsementWanted,
@@ -151,7 +151,7 @@ SAMPLES = {
     "body-wanted": tendermint.BodyWanted(129, digest("batch")),
     "body-given": tendermint.BodyGiven(129, EMPTY),
     "recall": Recall(),
-    "recalled": Recalled(1_700_000_000_000_000, _bytes("shown", SHOWN_BYTES)),
+    "recalled": Recalled(1_700_000_000_000_000, _bytes("shown", FRAME_PROOF_BYTES)),
     "recalled-nothing": Recalled(1_700_000_000_000_000, b""),
     "record-wanted": RecordWanted(_bytes("record", 16)),
     "record-given": RecordGiven(b"body of a record"),

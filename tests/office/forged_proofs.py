@@ -10,16 +10,21 @@ from fractions import Fraction
 from msgspec.structs import replace
 
 from ipchain.consensus.pbft.settings import PbftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.identity.roster import Member, Membership
 from ipchain.interop import certificate as proof
 from ipchain.ledger.chain import Chain
-from ipchain.ledger.merkle import is_member, membership_path, root
+from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, is_member
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.random_streams import RandomStream
 from ipchain.simulation.world import SimulatedWorld
 
-OFFICES = office_codes(4)
+OFFICES = generate_office_codes(4)
 
 
 def believed(seed):
@@ -45,8 +50,8 @@ def _paths(draw):
     leaves = [
         bytes([draw.below(256)]) * draw.between(1, 40) + number.to_bytes(2) for number in range(draw.between(2, 40))
     ]
-    index, head = draw.below(len(leaves)), root(leaves)
-    honest = Shown(leaves[index], index, len(leaves), membership_path(leaves, index))
+    index, head = draw.below(len(leaves)), compute_merkle_root(leaves)
+    honest = Shown(leaves[index], index, len(leaves), compute_audit_path(leaves, index))
     wrong = [name for name, shown in _altered(honest, leaves).items() if _proves(shown, head)]
     return wrong if _proves(honest, head) else [*wrong, "refused although right"]
 
@@ -69,7 +74,7 @@ def _altered(honest, leaves):
     if sibling < len(leaves):
         # Present two leaves as one leaf of a shorter list.
         pair = sorted((index, sibling))
-        both = b"".join(membership_path(leaves, at ^ 1)[0] for at in pair)
+        both = b"".join(compute_audit_path(leaves, at ^ 1)[0] for at in pair)
         made["a node for a leaf"] = Shown(both, index // 2, (honest.count + 1) // 2, path[1:])
     return made
 
@@ -79,11 +84,11 @@ def _altered(honest, leaves):
 
 def _world():
     """A short run. It is not cached, so that a planted bug cannot affect later tests."""
-    load = filings(Fraction(8), OFFICES, 0, 2 * SECOND)
+    load = build_filing_load(Fraction(8), OFFICES, 0, 2 * SECOND)
     settings = PbftSettings(block_interval_us=200 * MILLISECOND)
     world = SimulatedWorld(
-        generated_scenario(
-            settings, OFFICES, uniform_network(5 * MILLISECOND), seed=3, duration_us=4 * SECOND, load=(load,)
+        generate_scenario(
+            settings, OFFICES, build_uniform_network(5 * MILLISECOND), seed=3, duration_us=4 * SECOND, load=(load,)
         )
     )
     world.run()
@@ -98,7 +103,7 @@ def _certificates(draw):
     height, other = draw.sample(filed, 2)
     quorum, elsewhere = (decisions.decision(at)[1] for at in (height, other))
     signer = world.hosts[draw.choose(OFFICES)].config.signer
-    honest = proof.issue(chain.at(height), quorum, draw.below(len(chain.at(height).batch.entries)), signer)
+    honest = proof.issue_certificate(chain.at(height), quorum, draw.below(len(chain.at(height).batch.entries)), signer)
     for office in OFFICES[:2]:
         voucher = world.hosts[office].office.vouch(height, honest.header.digest, honest.index)
         honest = honest.with_voucher(office, voucher)
@@ -128,4 +133,4 @@ def _signed_by(quorum, places):
 def _refusal(world, one, own):
     """Why a verifier with this ledger rejects it."""
     members = Membership(tuple(Member(code) for code in OFFICES))
-    return proof.check(one, members, world.verifier, own, needs_quorum=True)
+    return proof.check_certificate(one, members, world.verifier, own, needs_quorum=True)

@@ -4,7 +4,7 @@ from datetime import date
 
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 from ipchain.governance.constitution import Constitution
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership, Roster
@@ -16,11 +16,11 @@ from ipchain.office.state import encode_request
 from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import Extend, Register
 
-A, B, C = OFFICES = office_codes(3)
+A, B, C = OFFICES = generate_office_codes(3)
 DAY = date(2026, 1, 5)
 PROFILES = {
     office.code: office.legal
-    for office in generated_scenario(RaftSettings(), OFFICES, uniform_network(0), seed=1, duration_us=1).offices
+    for office in generate_scenario(RaftSettings(), OFFICES, build_uniform_network(0), seed=1, duration_us=1).offices
 }
 
 

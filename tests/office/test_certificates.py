@@ -10,7 +10,12 @@ from msgspec.structs import replace
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.encoding import decode, encode
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.identity.roster import Member, Membership
 from ipchain.interop.certificate import (
     BATCH_NOT_IN_HEADER,
@@ -22,7 +27,7 @@ from ipchain.interop.certificate import (
     OTHER_LEDGER,
     PURPOSE,
     Certificate,
-    check,
+    check_certificate,
     vouch,
 )
 from ipchain.ledger.block import Block
@@ -47,15 +52,15 @@ def played(signatures):
     """One short run per model: the worlds afterwards."""
     worlds = {}
     for model, settings in SETTINGS.items():
-        offices = office_codes(4)
+        offices = generate_office_codes(4)
         worlds[model] = SimulatedWorld(
-            generated_scenario(
+            generate_scenario(
                 settings,
                 offices,
-                uniform_network(20 * MILLISECOND),
+                build_uniform_network(20 * MILLISECOND),
                 seed=3,
                 duration_us=30 * SECOND,
-                load=(filings(Fraction(4), offices, 0, 10 * SECOND),),
+                load=(build_filing_load(Fraction(4), offices, 0, 10 * SECOND),),
             ),
             signatures=signatures,
         )
@@ -77,8 +82,8 @@ def certificate(world, code="X00"):
 
 
 def reason(world, one, *, members=None, own=None, needs_quorum=False):
-    seated = members or Membership(tuple(Member(code) for code in office_codes(4)))
-    return check(one, seated, world.verifier, own or Chain(), needs_quorum=needs_quorum)
+    seated = members or Membership(tuple(Member(code) for code in generate_office_codes(4)))
+    return check_certificate(one, seated, world.verifier, own or Chain(), needs_quorum=needs_quorum)
 
 
 def signed_again(world, one, **changes):
@@ -95,7 +100,9 @@ def test_every_office_verifies_what_another_issued_and_asks_nobody(played, model
     one = certificate(world, "X02")
 
     assert one.issuer == "X02"
-    assert {code: office(world, code).verify(one) for code in office_codes(4)} == dict.fromkeys(office_codes(4), "")
+    assert {code: office(world, code).verify(one) for code in generate_office_codes(4)} == dict.fromkeys(
+        generate_office_codes(4), ""
+    )
 
 
 @BOTH
@@ -125,7 +132,7 @@ def test_there_is_no_certificate_of_a_right_nobody_filed(played):
 @BOTH
 def test_an_issuer_who_is_no_member_proves_nothing(played, model):
     world, one = played[model], certificate(played[model])
-    others = Membership(tuple(Member(code) for code in office_codes(4)[1:]))
+    others = Membership(tuple(Member(code) for code in generate_office_codes(4)[1:]))
 
     assert reason(world, one, members=others) == ISSUER_UNKNOWN
     assert reason(world, replace(one, issuer="QM")) == ISSUER_UNKNOWN

@@ -6,8 +6,8 @@ import pytest
 from office_harness import DAY, A, B, C, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, Observe, Persist
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, act_of_change, signature_of
-from ipchain.identity.key_history import Renewal, first_keys
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change, to_key_act
+from ipchain.identity.key_history import Renewal, build_initial_key_history
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer, IdealSignatures, simulated_seed
 from ipchain.identity.office_signer import PublicKeys
@@ -35,26 +35,28 @@ def key(office, number=0, role=EVENT):
     return signer(office, number, role).public_key
 
 
-KEYS = first_keys(NETWORK, {one: PublicKeys(*(key(one, role=role) for role in KeyRole)) for one in (A, B, C)})
+KEYS = build_initial_key_history(
+    NETWORK, {one: PublicKeys(*(key(one, role=role) for role in KeyRole)) for one in (A, B, C)}
+)
 
 
 def rotation(office=A, old=0, new=1, by="old"):
     change = RotateKey(office, EVENT, key(office, old), key(office, new))
-    by_new = signature_of(change, NETWORK, office, secret(office, number=new))
+    by_new = sign_key_change(change, NETWORK, office, secret(office, number=new))
     if by == "old":
-        agreed = signature_of(change, NETWORK, office, secret(office, number=old))
-        return act_of_change(SignedChange(change, by_old=agreed, by_new=by_new))
-    agreed = signature_of(change, NETWORK, office, secret(office, RECOVERY))
-    return act_of_change(SignedChange(change, by_new=by_new, by_recovery=agreed))
+        agreed = sign_key_change(change, NETWORK, office, secret(office, number=old))
+        return to_key_act(SignedChange(change, by_old=agreed, by_new=by_new))
+    agreed = sign_key_change(change, NETWORK, office, secret(office, RECOVERY))
+    return to_key_act(SignedChange(change, by_new=by_new, by_recovery=agreed))
 
 
 def revocation(office=A, old=0, contested_after=None, others: Sequence = ()):
     change = RevokeKey(office, EVENT, key(office, old), contested_after)
     if others:
-        agreed = {one: signature_of(change, NETWORK, one, secret(one)) for one in others}
-        return act_of_change(SignedChange(change, by_others=agreed))
-    return act_of_change(
-        SignedChange(change, by_recovery=signature_of(change, NETWORK, office, secret(office, RECOVERY)))
+        agreed = {one: sign_key_change(change, NETWORK, one, secret(one)) for one in others}
+        return to_key_act(SignedChange(change, by_others=agreed))
+    return to_key_act(
+        SignedChange(change, by_recovery=sign_key_change(change, NETWORK, office, secret(office, RECOVERY)))
     )
 
 
@@ -144,8 +146,8 @@ def test_a_revocation_names_what_can_be_contested_and_ends_the_key():
     (told,) = observed(effects, KeyChanged)
     assert (told.revoked, told.new, told.contested) == (True, "", (theft.name,))
     assert harness.enter(harness.signed(A, 3, filing("more")))[0] == [KEY_REVOKED]
-    assert harness.office.keys.contested_at(A, 2)
-    assert not harness.office.keys.contested_at(A, 1)
+    assert harness.office.keys.is_contestable_at(A, 2)
+    assert not harness.office.keys.is_contestable_at(A, 1)
 
 
 def test_two_thirds_of_the_others_can_end_a_key_and_one_alone_cannot():
@@ -171,7 +173,7 @@ def test_an_office_without_a_key_submits_the_change_under_the_key_that_it_brings
 def test_nobody_enters_a_key_of_their_own_for_another_office():
     harness = KeyHarness(B)
     change = RotateKey(A, EVENT, key(A), key(A, 1))
-    forged = act_of_change(SignedChange(change, by_new=signature_of(change, NETWORK, A, secret(A, number=1))))
+    forged = to_key_act(SignedChange(change, by_new=sign_key_change(change, NETWORK, A, secret(A, number=1))))
     assert harness.enter(harness.keyed(A, 1, forged), harness.signed(A, 1, filing()))[0] == [KEY_UNKNOWN, "final"]
 
 
@@ -242,7 +244,7 @@ def test_a_ledger_read_again_gives_the_same_keys():
 
     changes = [RotateKey(A, EVENT, key(A, one), key(A, one + 1)) for one in (0, 1)]
     signed = [
-        SignedChange(one, *(signature_of(one, NETWORK, A, secret(A, number=number + more)) for more in (0, 1)))
+        SignedChange(one, *(sign_key_change(one, NETWORK, A, secret(A, number=number + more)) for more in (0, 1)))
         for number, one in enumerate(changes)
     ]
     later = KeyHarness(B, records=tuple(records), renewals=(Renewal(1, signed[0]), Renewal(3, signed[1])))
@@ -252,8 +254,8 @@ def test_a_ledger_read_again_gives_the_same_keys():
 
 def turned(role, old=0, new=1):
     change = RotateKey(A, role, key(A, old, role), key(A, new, role))
-    by = (signature_of(change, NETWORK, A, secret(A, role, number)) for number in (old, new))
-    return act_of_change(SignedChange(change, *by))
+    by = (sign_key_change(change, NETWORK, A, secret(A, role, number)) for number in (old, new))
+    return to_key_act(SignedChange(change, *by))
 
 
 def test_a_key_of_votes_stays_where_no_epoch_begins():
@@ -270,7 +272,7 @@ def test_a_new_recovery_key_takes_over_from_the_next_block_on():
     ]
     change = RevokeKey(A, EVENT, key(A))
     by_old, by_new = (
-        act_of_change(SignedChange(change, by_recovery=signature_of(change, NETWORK, A, secret(A, RECOVERY, number))))
+        to_key_act(SignedChange(change, by_recovery=sign_key_change(change, NETWORK, A, secret(A, RECOVERY, number))))
         for number in (0, 1)
     )
     assert harness.enter(harness.signed(C, 1, by_old), harness.signed(C, 2, by_new))[0] == ["not-authorised", "final"]

@@ -7,8 +7,8 @@ import pytest
 
 from ipchain.encoding import encode
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.live.processes.mqtt_packets import publish
-from ipchain.node.mqtt.connection import topics_of
+from ipchain.live.processes.mqtt_packets import encode_publish
+from ipchain.node.mqtt.connection import build_topics
 from ipchain.node.storage.tables import TABLES
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES, PAGE_BYTES, StoreSize
 from ipchain.office.messages import SubmissionRecord
@@ -18,7 +18,7 @@ from ipchain.trace.meter import Meter
 def test_a_packet_has_the_frame_and_the_topic_of_a_broadcast():
     frame = bytes(FRAME_BYTES + 7)
 
-    assert len(publish(topics_of("run", "EM", ("EM", "JP")).to_all, frame)) == PACKET_BYTES + 7
+    assert len(encode_publish(build_topics("run", "EM", ("EM", "JP")).to_all, frame)) == PACKET_BYTES + 7
 
 
 @pytest.mark.sampled(3)

@@ -8,7 +8,7 @@ from ipchain.office.mempool import (
     BATCH_BYTES,
     FULL,
     KNOWN,
-    MOST_BODY_BYTES,
+    MAX_BODY_BYTES,
     NEW,
     NOT_SIGNED,
     TOO_LONG,
@@ -90,10 +90,10 @@ def test_batches_hold_the_oldest_first_and_each_entry_once(harness, pool):
 
 
 def test_an_entry_that_fits_no_message_is_refused(harness, pool):
-    length = 30_000 + MOST_BODY_BYTES - len(harness.signed(B, 1, filing(owner="x" * 30_000)).body)
+    length = 30_000 + MAX_BODY_BYTES - len(harness.signed(B, 1, filing(owner="x" * 30_000)).body)
     longest, longer = (harness.signed(B, number, filing(owner="x" * (length + number - 1))) for number in (1, 2))
 
-    assert [len(longest.body), len(longer.body)] == [MOST_BODY_BYTES, MOST_BODY_BYTES + 1]
+    assert [len(longest.body), len(longer.body)] == [MAX_BODY_BYTES, MAX_BODY_BYTES + 1]
     assert [pool.admit(0, longest), pool.admit(0, longer)] == [NEW, TOO_LONG]
 
 

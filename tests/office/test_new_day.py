@@ -12,7 +12,7 @@ from ipchain.checkers.verdict import Finding
 from ipchain.metrics.interoperability import Interoperability
 from ipchain.office.new_day import NEW_DAY
 from ipchain.office.office import Office
-from ipchain.scenario.files import find
+from ipchain.scenario.files import find_scenario
 from ipchain.trace import EntryExecuted, StepDecided
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
@@ -147,6 +147,6 @@ def test_live_offices_note_the_day(transport, tmp_path):
 
 @pytest.mark.slow
 def test_the_late_claim_of_priority_race_stays_late_without_the_everyday_filing(tmp_path):
-    text, count = re.subn(r"  - id: everyday-filing\n(?:    .*\n)+", "", find("priority-race").raw.decode())
+    text, count = re.subn(r"  - id: everyday-filing\n(?:    .*\n)+", "", find_scenario("priority-race").raw.decode())
     (tmp_path / "race.ipchain.yaml").write_text(text)
     assert (count, ipchain.run(tmp_path / "race.ipchain.yaml").verdict) == (1, "holds")

@@ -10,9 +10,9 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.config import RETRANSMIT_AFTER_US
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.office.messages import BlockRecord, Relay, SubmissionRecord
-from ipchain.office.obligations import answer_reference, obligations
+from ipchain.office.obligations import format_answer_reference, list_owed_answers
 from ipchain.office.office import REVIEW_TIMER
-from ipchain.office.relay import RELAY_AT_MOST, RELAY_TIMER
+from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER
 from ipchain.rights.actions import Answer, decode_action
 from ipchain.rights.register import Registers
 from ipchain.rights.ruling import Refused
@@ -149,12 +149,12 @@ def test_the_timer_of_what_waits_is_not_put_off_by_what_comes(harness):
 
 
 def test_a_relay_is_bounded(harness):
-    for number in range(RELAY_AT_MOST + 20):
+    for number in range(MAX_RELAYED_ENTRIES + 20):
         harness.office.submit(0, DAY, f"r{number}", filing(f"r{number}"))
     harness.office.timeout(30, RELAY_TIMER)
     (relayed,) = of_kind(harness.office.timeout(60, RELAY_TIMER), Broadcast)
 
-    assert len(relayed.message.entries) == RELAY_AT_MOST
+    assert len(relayed.message.entries) == MAX_RELAYED_ENTRIES
 
 
 def test_messages_and_timers_of_the_protocol_go_to_the_core(harness):
@@ -282,7 +282,7 @@ def test_a_store_with_the_repeated_answers_of_version_0_3_owes_none():
     extensions = (harness.signed(A, 2, extension()), harness.signed(A, 3, extension(to=(C,))))
     stored = records(harness.decide(batch(harness.signed(A, 1, filing()), *extensions)))
     answers = [
-        harness.signed(B, number, Answer("mark", True, ""), answer_reference(entry.digest, B))
+        harness.signed(B, number, Answer("mark", True, ""), format_answer_reference(entry.digest, B))
         for number, entry in enumerate(extensions, 1)
     ]
     stored += [*map(SubmissionRecord, answers), *records(harness.decide(batch(*answers)))]
@@ -305,8 +305,8 @@ def test_obligations_are_found_from_the_receipts_alone():
     events = [effect.event for effect in of_kind(extend_to_b(harness), Observe)]
     (receipts,) = [event.receipts for event in events if isinstance(event, BlockExecuted)]
 
-    assert obligations(B, receipts, harness.office.registers) == [
-        (answer_reference(receipts[0].entry, B), Answer("mark", True, ""))
+    assert list_owed_answers(B, receipts, harness.office.registers) == [
+        (format_answer_reference(receipts[0].entry, B), Answer("mark", True, ""))
     ]
 
 

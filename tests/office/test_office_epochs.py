@@ -10,7 +10,7 @@ from ipchain.errors import InvariantViolation
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion
 from ipchain.identity.roster import Member, Membership
-from ipchain.interop.certificate import ISSUER_UNKNOWN, issue
+from ipchain.interop.certificate import ISSUER_UNKNOWN, issue_certificate
 from ipchain.office.epochs import Epochs
 from ipchain.office.messages import BlockRecord
 
@@ -83,7 +83,7 @@ def test_a_protocol_without_epochs_keeps_its_first_members():
 def test_a_certificate_of_an_office_that_was_expelled_since_proves_nothing():
     harness = OfficeHarness(next_epoch=IN_TWO)
     harness.decide(batch(harness.signed(A, 9, filing())))
-    certificate = issue(harness.office.decisions.chain.at(1), None, 0, harness.ideal.signer(C))
+    certificate = issue_certificate(harness.office.decisions.chain.at(1), None, 0, harness.ideal.signer(C))
     assert harness.office.verify(certificate) == ""
 
     adopted(harness, 1, Motion("out", ExpelOffice(C)))

@@ -8,7 +8,7 @@ from ipchain.encoding import size_bytes
 from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
 from ipchain.office.config import RETRANSMIT_AFTER_US as PERIOD_US
 from ipchain.office.messages import Relay
-from ipchain.office.relay import RELAY_AT_MOST, RELAY_TIMER, WINDOW_TIMER
+from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER, WINDOW_TIMER
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 
@@ -81,7 +81,7 @@ def test_a_held_entry_survives_a_crash(harness):
 
 
 @pytest.mark.parametrize(
-    ("count", "owner"), [(2 * RELAY_AT_MOST + 5, "anna"), (20, "a" * 30_000)], ids=["many", "long"]
+    ("count", "owner"), [(2 * MAX_RELAYED_ENTRIES + 5, "anna"), (20, "a" * 30_000)], ids=["many", "long"]
 )
 def test_a_burst_leaves_in_order_in_messages_that_fit_a_frame(harness, count, owner):
     filed = [file(harness, 0, f"r{number}", owner) for number in range(count)]
@@ -90,7 +90,7 @@ def test_a_burst_leaves_in_order_in_messages_that_fit_a_frame(harness, count, ow
 
     assert [entry for entries in messages for entry in entries] == [entry for entry, _ in filed]
     assert len(messages) <= 5
-    assert all(len(one) <= RELAY_AT_MOST and size_bytes(Relay(one)) <= MOST_PAYLOAD_BYTES for one in messages)
+    assert all(len(one) <= MAX_RELAYED_ENTRIES and size_bytes(Relay(one)) <= MOST_PAYLOAD_BYTES for one in messages)
 
 
 def test_without_a_window_every_entry_leaves_at_once():

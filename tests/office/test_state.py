@@ -11,8 +11,8 @@ from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import SECOND
 from ipchain.office.history import DecidedBlocks
-from ipchain.office.state import MOTION, SharedExecutions, State, encode_request
-from ipchain.office.used_references import OWN_RANGE
+from ipchain.office.state import MOTION_KIND, SharedExecutions, State, encode_request
+from ipchain.office.used_references import FIRST_RESERVED_NUMBER
 from ipchain.rights.register import Registers
 
 IDEAL = IdealSignatures("state")
@@ -63,7 +63,7 @@ def test_an_entry_of_governance_has_a_receipt_of_the_same_shape(ledger):
     (receipt,), _ = ledger.block(ledger.entry(A, OUT))
 
     assert (receipt.verb, receipt.right, receipt.kind, receipt.outcome, receipt.reason) == (
-        "propose", "out", MOTION, "final", "",
+        "propose", "out", MOTION_KIND, "final", "",
     )  # fmt: skip
     assert (receipt.signer, receipt.reference, receipt.owners, receipt.changed) == (A, "step", (), ())
 
@@ -265,10 +265,13 @@ def test_what_was_brought_about_is_told_in_its_order(ledger):
 def test_a_deployed_office_uses_a_reference_once_unless_the_law_is_the_first_edition(unique, second):
     ledger = Ledger()
     ledger.state = State(PROFILES, Constitution(OFFICES, default=Rule()), unique_references=unique)
-    first = ledger.entry(A, filing("one"), OWN_RANGE)
-    others = [ledger.entry(*one) for one in ((A, filing("two"), 2 * OWN_RANGE), (B, filing("three"), OWN_RANGE))]
+    first = ledger.entry(A, filing("one"), FIRST_RESERVED_NUMBER)
+    others = [
+        ledger.entry(*one)
+        for one in ((A, filing("two"), 2 * FIRST_RESERVED_NUMBER), (B, filing("three"), FIRST_RESERVED_NUMBER))
+    ]
 
-    receipts, _ = ledger.block(first, *others, first, ledger.entry(A, OUT, 3 * OWN_RANGE))
+    receipts, _ = ledger.block(first, *others, first, ledger.entry(A, OUT, 3 * FIRST_RESERVED_NUMBER))
 
     assert [receipt.reason for receipt in receipts] == ["", second, "", "", second]
     assert receipts[3].outcome == "repeated"

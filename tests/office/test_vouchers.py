@@ -10,12 +10,12 @@ from sold_twice import MODELS, SCENARIO, TOLERATE_LIARS, certified, played, scen
 
 import ipchain
 from ipchain.identity.roster import Member, Membership
-from ipchain.interop.certificate import NOT_DECIDED, NOT_PROVEN, OTHER_LEDGER, VOUCHER_WRONG, check
+from ipchain.interop.certificate import NOT_DECIDED, NOT_PROVEN, OTHER_LEDGER, VOUCHER_WRONG, check_certificate
 from ipchain.ledger.chain import Chain
-from ipchain.node.control_messages import certificate_of
+from ipchain.node.control_messages import decode_certificate
 from ipchain.office import queries
 from ipchain.office.office import Office
-from ipchain.scenario_driver.office_setup import office_configs, signers_and_verifier
+from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier
 from ipchain.trace import CertificateChecked, CertificateIssued
 
 pytestmark = pytest.mark.slow
@@ -32,8 +32,8 @@ world_of = cache(played)
 def stranger(model, signatures="ideal", verifier=None):
     """A member that has no block yet, and so nothing to compare with."""
     scenario = scenario_of(model)
-    signers, own = signers_and_verifier(scenario, signatures)
-    return Office(office_configs(scenario, signers, verifier or own, None)["AU"])
+    signers, own = build_signers_and_verifier(scenario, signatures)
+    return Office(build_office_configs(scenario, signers, verifier or own, None)["AU"])
 
 
 def events(trace, kind):
@@ -69,7 +69,7 @@ def test_vouchers_count_by_voting_power():
     equal = Membership(tuple(Member(code) for code in heavy.offices))
 
     def reason(*offices):
-        return check(
+        return check_certificate(
             certified(world, "sale", offices), equal, world.verifier, Chain(), needs_quorum=True, issuers=heavy
         )
 
@@ -81,15 +81,15 @@ def test_the_seal_of_a_hub_is_no_quorum():
     members = world.hosts["EM"].office.roster.newest
     sealed = certified(world, "sale", ("EM", "JP"))
 
-    assert check(sealed, members, world.verifier, Chain(), needs_quorum=True) == NOT_DECIDED
-    assert check(sealed, members, world.verifier, Chain(), needs_quorum=True, trusts_members=True) == ""
+    assert check_certificate(sealed, members, world.verifier, Chain(), needs_quorum=True) == NOT_DECIDED
+    assert check_certificate(sealed, members, world.verifier, Chain(), needs_quorum=True, trusts_members=True) == ""
 
 
 @pytest.mark.parametrize("name", RELEASED)
 def test_a_certificate_of_the_release_is_on_the_ledger_and_proves_no_outcome(name):
     """What e59e4f6 issued for a sale, and what a dishonest office could for a refused one. That release accepts all."""
     raw = bytes.fromhex(RELEASED[name])
-    certificate, office = certificate_of(raw), stranger(name.split()[0], "ed25519")
+    certificate, office = decode_certificate(raw), stranger(name.split()[0], "ed25519")
 
     assert office.verify(certificate) == NOT_PROVEN
     assert office.verify(replace(certificate, index=7)) == "entry-not-in-block"

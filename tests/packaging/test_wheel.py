@@ -79,8 +79,8 @@ def test_the_wheel_is_pure_python(wheel):
 def test_the_package_comes_from_the_wheel_and_its_data_with_it(installed, tmp_path):
     told = call(
         installed / "python", "-c",
-        "import ipchain; from ipchain.scenario.files import shipped;"
-        " print(ipchain.__file__); print(shipped('scenarios'))",
+        "import ipchain; from ipchain.scenario.files import find_shipped_folder;"
+        " print(ipchain.__file__); print(find_shipped_folder('scenarios'))",
         cwd=tmp_path,
     ).stdout.splitlines()  # fmt: skip
 

@@ -13,7 +13,7 @@ import pytest
 from own_code import ROOT, command, small_in
 
 import ipchain
-from ipchain.plugins.plugin import installed
+from ipchain.plugins.plugin import list_entry_points
 
 CHILD = Path(__file__).with_name("bridge_child.py")
 RUN = "run small.ipchain.yaml --allow-code"
@@ -203,8 +203,8 @@ def test_parameters_of_an_installed_plugin_start_no_program_without_the_flag(tmp
     (info / "entry_points.txt").write_text("[ipchain.protocol]\nany = bridges:Any\nfactory = bridges:factory\n")
     (tmp_path / "bridges.py").write_text(INSTALLED)
     monkeypatch.syspath_prepend(tmp_path)
-    installed.cache_clear()
-    request.addfinalizer(installed.cache_clear)
+    list_entry_points.cache_clear()
+    request.addfinalizer(list_entry_points.cache_clear)
     words = shlex.join((sys.executable, str(CHILD), ""))
     for name in ("factory", "any"):
         named = f'{{protocol: "installed:{name}", with: {{command: "{words}"}}}}'

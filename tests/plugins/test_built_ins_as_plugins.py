@@ -8,8 +8,8 @@ from own_code import command, example_in, small_in
 import ipchain
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft.core import RaftCore
-from ipchain.node.wire.kinds import KINDS, kinds_of
-from ipchain.plugins.plugin import BUILT_IN, Plugin
+from ipchain.node.wire.kinds import KINDS, list_message_kinds
+from ipchain.plugins.plugin import BUILT_IN_PLUGINS, Plugin
 from ipchain.problems import ScenarioError
 from ipchain.version import PACKAGE
 
@@ -62,7 +62,7 @@ def checks(result):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", MODELS)
 def test_a_protocol_named_as_a_plugin_or_copied_gives_its_own_trace_and_has_its_own_checks(name, tmp_path):
-    scenario, (named,) = busy(tmp_path, name), [one for one in BUILT_IN if f".{name}." in one]
+    scenario, (named,) = busy(tmp_path, name), [one for one in BUILT_IN_PLUGINS if f".{name}." in one]
     copy_of(name, tmp_path)
     plain = ipchain.run(scenario)
     assert plain.ok
@@ -102,8 +102,8 @@ def test_a_subclass_adds_messages_and_records_to_its_protocol(tmp_path):
     scenario = busy(tmp_path, "pbft")
     (tmp_path / "own.py").write_text(SUBCLASS.replace("LIMIT", "9"))
     assert ipchain.run(scenario.set("consensus.model", "own.py:Mine")).ok
-    codes = [kind.code for kind in kinds_of("Mine")]
-    assert len(set(codes)) == len(codes) == len(kinds_of("pbft")) + 1
+    codes = [kind.code for kind in list_message_kinds("Mine")]
+    assert len(set(codes)) == len(codes) == len(list_message_kinds("pbft")) + 1
     assert not {kind.code for kind in KINDS} & set(range(codes[-1], codes[-1] + 40))
     (tmp_path / "own.py").write_text(SUBCLASS.replace("LIMIT", "2"))
     with pytest.raises(ipchain.extend.PluginError, match=r"own\.py:20: AssertionError: QN started again"):
@@ -161,7 +161,7 @@ def test_no_other_module_can_be_named(reference, tmp_path):
 
 
 def test_every_built_in_reference_exists():
-    assert all(callable(Plugin(kind, "x", one, is_allowed=True).definition()) for one, kind in BUILT_IN.items())
+    assert all(callable(Plugin(kind, "x", one, is_allowed=True).definition()) for one, kind in BUILT_IN_PLUGINS.items())
 
 
 @pytest.mark.parametrize("shape", ["normal", "uniform", "exponential"])

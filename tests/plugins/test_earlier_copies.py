@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.plugins.imports import files_of
+from ipchain.plugins.imports import collect_plugin_files
 from ipchain.plugins.mistakes import PluginError
 from ipchain.version import PACKAGE
 
@@ -14,7 +14,7 @@ EARLIER = Path(__file__).with_name("earlier_hotstuff_records.txt").read_bytes()
 
 def copy_with(name, raw):
     core = (PACKAGE / "consensus" / "hotstuff" / "core.py").read_bytes()
-    return dict(files_of("mine/core.py", core, {f"mine/{name}": raw}.get))
+    return dict(collect_plugin_files("mine/core.py", core, {f"mine/{name}": raw}.get))
 
 
 @pytest.mark.parametrize("line_end", [b"\n", b"\r\n"])
@@ -34,5 +34,5 @@ def test_an_edit_of_these_modules_is_noticed():
         file for name in ("messages", "records", "settings") for file in PACKAGE.glob(f"consensus/*/{name}.py")
     )
     digest = hashlib.sha256(b"".join(file.read_text(encoding="utf-8").encode() for file in files)).hexdigest()
-    advice = "add the digest of the old text to _EARLIER in ipchain/plugins/imports.py, then renew this one"
+    advice = "add the digest of the old text to _EARLIER_CHECKSUMS in ipchain/plugins/imports.py, then renew this one"
     assert digest[:16] == "49c54f0fd7ffe0a3", advice

@@ -5,7 +5,7 @@ import json
 import pytest
 from own_code import command, small_in
 
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 CODE = '''
 def divergence(trace):
@@ -30,7 +30,7 @@ def test_a_plugin_hides_a_newer_metric_in_its_own_scenario_only(tmp_path, lines)
 
     small_in(tmp_path, "expect:\n  - limit: {metric: divergence, at_most: 10 %}")
     assert command("check small.ipchain.yaml", tmp_path)[0] == 0
-    assert ANY_METRIC["divergence"].unit == "share"
+    assert ALL_METRICS["divergence"].unit == "share"
 
 
 @pytest.mark.slow

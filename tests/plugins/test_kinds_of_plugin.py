@@ -10,12 +10,12 @@ from own_code import EXAMPLE, command, example_in, small_in
 
 import ipchain
 from ipchain import extend
-from ipchain.api.handover import is_unwritten
+from ipchain.api.handover import is_placeholder_source
 from ipchain.checkers.ledger.ledgers import SameLedger
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.extend import SECOND, Arrival, Chamber, Persist, SetTimer, Value, actions, events, votes
-from ipchain.plugins.plugin import installed
+from ipchain.plugins.plugin import list_entry_points
 from ipchain.problems import ScenarioError
 
 PRIMARY_BACKUP = (EXAMPLE / "my_protocol.py").read_text()
@@ -251,14 +251,14 @@ def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
     (site / "backups-1.2.dist-info" / "METADATA").write_text("Name: backups\nVersion: 1.2\n")
     points = "[ipchain.protocol]\nprimary-backup = backups:PrimaryBackup\n"
     (site / "backups-1.2.dist-info" / "entry_points.txt").write_text(points)
-    request.addfinalizer(installed.cache_clear)
+    request.addfinalizer(list_entry_points.cache_clear)
     small_in(tmp_path, "consensus: primary-backup")
     with monkeypatch.context() as patch:
         patch.syspath_prepend(site)
-        installed.cache_clear()
+        list_entry_points.cache_clear()
         assert command("run small.ipchain.yaml", tmp_path)[0] == 0
         assert "backups:PrimaryBackup" in command("list models", tmp_path)[1]
-    installed.cache_clear()
+    list_entry_points.cache_clear()
     assert "backups 1.2" in (tmp_path / "runs" / "latest" / "scenario.resolved.yaml").read_text()
     assert command("export runs/latest", tmp_path)[0] == 0
     with pytest.raises(ScenarioError, match="not a consensus model"):
@@ -285,8 +285,8 @@ def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(t
 
     ipchain.run(small_in(tmp_path), checks=[uses_an_object]).save(tmp_path / "runs")
     assert kept.tally.checks == 1
-    assert is_unwritten((tmp_path / "runs/latest/beside/handed/uses_an_object.py").read_bytes())
-    sys.modules["ipchain.plugins.plugin"]._HANDED.clear()
+    assert is_placeholder_source((tmp_path / "runs/latest/beside/handed/uses_an_object.py").read_bytes())
+    sys.modules["ipchain.plugins.plugin"]._PROVIDED_DEFINITIONS.clear()
     code, said = command("run runs/latest --allow-code", tmp_path)
     assert (code, "'kept' holds a SameLedger" in said) == (2, True)
 

@@ -13,9 +13,9 @@ from own_code import ROOT, command
 
 import ipchain
 from ipchain.adversary.blank_signatures import BlankSignatures
-from ipchain.adversary.by_type import BY_TYPE
-from ipchain.adversary.lies import changes, recorded_lies
-from ipchain.adversary.message_parts import keeps_to_types
+from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
+from ipchain.adversary.lies import diff_messages, record_lies
+from ipchain.adversary.message_parts import is_decodable
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import UsageError
 from ipchain.experiment.runner import run_through
@@ -133,14 +133,14 @@ def test_a_schedule_with_changed_messages_is_played_and_read_again(draw, folder)
 @pytest.mark.parametrize("model", ["qbft.py:Qbft", "terse.py:Qbft"])
 def test_every_behaviour_lies_within_the_types_and_splits_no_correct_ledger(model, folder):
     unheard = "\n  - {at: 1 s, for: 5 s, partition: {from: QP}}"
-    path = four(folder, lying(f"[{', '.join(BY_TYPE)}]") + unheard, model)
+    path = four(folder, lying(f"[{', '.join(TYPE_DRIVEN_ATTACKS)}]") + unheard, model)
     scenario = ipchain.load(path, allow_code=True, overrides=["duration=20 s", "load.0.until=12 s"]).value
 
-    with recorded_lies() as lies:
+    with record_lies() as lies:
         result = run_through(scenario, signatures="ideal")
 
-    assert {lie.how for lie in lies} == set(BY_TYPE)
-    assert all(keeps_to_types(lie.told) for lie in lies if lie.told)
+    assert {lie.how for lie in lies} == set(TYPE_DRIVEN_ATTACKS)
+    assert all(is_decodable(lie.told) for lie in lies if lie.told)
     assert result.finding is Finding.HOLDS
     assert result.digest == run_through(scenario, signatures="ideal").digest
 
@@ -150,8 +150,8 @@ def test_a_blank_is_one_signature_of_one_office():
     blank = blanks.blank("QM")
     tries = [("QN", b"one", blank), ("QM", b"one", bytes(64)), ("QM", b"one", blank), ("QM", b"two", blank)]
 
-    assert [blanks.fills(office, "plugin", *rest) for office, *rest in tries] == [False, False, True, False]
-    assert blanks.fills("QM", "plugin", b"one", blank)
+    assert [blanks.bind_blank(office, "plugin", *rest) for office, *rest in tries] == [False, False, True, False]
+    assert blanks.bind_blank("QM", "plugin", b"one", blank)
 
 
 COUNTING = """
@@ -170,12 +170,12 @@ def test_a_liar_of_ones_own_changes_a_field_and_signs_again(folder):
     scenario = ipchain.load(four(folder, lying("liar.py:EarlySeals")), allow_code=True).value
     (folder / "counting.py").write_text(COUNTING)
 
-    with recorded_lies() as lies:
+    with record_lies() as lies:
         run_through(scenario, signatures="ideal")
     _, said = command("run four.ipchain.yaml --allow-code --set consensus.model=counting.py:Counting", folder)
 
     assert {(lie.office, lie.how, lie.to) for lie in lies} == {("QM", "EarlySeals", to) for to in ("QN", "QP")}
-    assert [name for name, *_ in changes(lies[0].truth, lies[0].told)] == ["body.round", "body.signature"]
+    assert [name for name, *_ in diff_messages(lies[0].truth, lies[0].told)] == ["body.round", "body.signature"]
     assert "a valid seal" in said
 
 

@@ -23,7 +23,7 @@ from ipchain import extend
 from ipchain.cli.app import main
 from ipchain.gateway.openapi import openapi
 from ipchain.gateway.server import Gateway
-from ipchain.sentences.catalogue import section
+from ipchain.sentences.catalogue import load_section
 
 DOCUMENTED = (
     *(f"api.{name}" for name in ("comparison", "errors", "governance", "ledger", "metrics", "moment", "play")),
@@ -64,7 +64,7 @@ SINGLE_NAMES = {
 }
 """What the documented functions take, return and raise."""
 
-INTERNAL = "ipchain.office.confidential_request:sealed"
+INTERNAL = "ipchain.office.confidential_request:seal_confidential_request"
 """Only offices call this, and no document names it."""
 
 LISTS = ("offices", "models", "faults", "checks", "metrics", "reasons", "examples", "languages", "mappings")
@@ -168,7 +168,7 @@ def written_words():
 
 def verdict_facts():
     """The facts that each verdict sentence needs. Stored comparisons hold its key and these facts."""
-    templates = section("en", "observed")
+    templates = load_section("en", "observed")
     return {key: sorted(set(re.findall(r"\{(\w+)", template))) for key, template in templates.items()}
 
 

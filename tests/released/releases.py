@@ -5,7 +5,7 @@ import shutil
 import tarfile
 from pathlib import Path
 
-from ipchain.scenario.loader import cells_of
+from ipchain.scenario.loader import load_all_cells
 
 RELEASED = Path(__file__).parent
 LAWS = {"e59e4f6": "2026-11", "1de8584b": "2026-12", "02b1c81b": "2027-01", "a5fcb29b": "2027-02"}
@@ -60,6 +60,6 @@ def select_runs(scenario):
     """Choose what to run: the scenario, every cell of a comparison of links, or the first cell of another one."""
     if not scenario.compare:
         return (scenario,)
-    cells = cells_of(scenario)
+    cells = load_all_cells(scenario)
     has_links = any(getattr(cell, "links", ()) for cell in cells)  # the first release had no such field
     return cells if has_links else cells[:1]

@@ -19,9 +19,9 @@ from ipchain.identity.secret import Secret
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
 from ipchain.node.keys.consortium import write_consortium
-from ipchain.node.keys.key_file import public_half
+from ipchain.node.keys.key_file import derive_public_key
 from ipchain.node.keys.key_store import open_key
-from ipchain.node.local_network.folder import CONSORTIUM, with_test_keys
+from ipchain.node.local_network.folder import CONSORTIUM, build_test_consortium
 from ipchain.node.replay import replay
 from ipchain.report import figure_columns
 from ipchain.scenario.data.law_editions import NEWEST_EDITION
@@ -152,16 +152,16 @@ def test_exported_tables_begin_with_the_released_columns(command, runs, run):
 
 @pytest.mark.slow
 def test_the_figures_of_a_planted_new_metric_go_last(monkeypatch):
-    monkeypatch.setattr(figure_columns, "ANY_METRIC", ("zeal", "throughput", "agility", "availability"))
+    monkeypatch.setattr(figure_columns, "ALL_METRICS", ("zeal", "throughput", "agility", "availability"))
     figures = ["agility.mean", "availability.mean", "own.max", "throughput.mean", "zeal.max", "zeal.min"]
 
-    assert figure_columns.new_ones_last(figures) == [*figures[1:], figures[0]]
+    assert figure_columns.sort_metric_columns(figures) == [*figures[1:], figures[0]]
 
 
 @of(*VERSIONS)
 @pytest.mark.usefixtures("command")
 def test_a_lock_is_read_and_another_hash_names_both_versions(release):
-    message = lock.difference(Path(), "sale.ipchain.yaml::sale[seed=1]", "0" * 64)
+    message = lock.describe_difference(Path(), "sale.ipchain.yaml::sale[seed=1]", "0" * 64)
 
     assert f"ipchain {VERSIONS[release]} wrote this line, and this is {VERSION}" in message
     assert "--ipchain-update-lock" in message
@@ -244,7 +244,7 @@ def test_a_saved_story_shows_its_violation(command, monkeypatch):
 @pytest.mark.usefixtures("command")
 def test_a_sealed_key_opens_with_its_passphrase():
     key = open_key(Path("keys"), "sample", "EM", KeyRole.EVENT, Secret(Path("passphrase").read_bytes().strip()))
-    assert public_half(key).hex() == json.loads(Path("keys/event.key.json").read_bytes())["public_key"]
+    assert derive_public_key(key).hex() == json.loads(Path("keys/event.key.json").read_bytes())["public_key"]
 
 
 @pytest.mark.parametrize(("release", "model"), by_tier(NETWORKS))
@@ -319,7 +319,7 @@ def test_a_local_network_keeps_its_law_although_the_newest_one_reads_its_steps_o
     )
 
     def network(text):
-        return with_test_keys(tmp_path, "test", load_text(ScenarioText("abroad", "abroad", text.encode())))
+        return build_test_consortium(tmp_path, "test", load_text(ScenarioText("abroad", "abroad", text.encode())))
 
     write_consortium(tmp_path / CONSORTIUM, network(f"{story}law: {law}\n"))
     assert network(story).scenario.law == law

@@ -8,9 +8,9 @@ import pytest
 from releases import LAWS
 
 from ipchain.gateway.routes import ROUTES
-from ipchain.rights.law import laws_of
+from ipchain.rights.law import build_office_laws
 from ipchain.rights.register import Registers
-from ipchain.scenario.data.law_editions import profiles_under
+from ipchain.scenario.data.law_editions import load_profiles_under
 
 
 def released(part):
@@ -96,8 +96,8 @@ def test_a_planted_loss_in_the_gateway_is_caught(monkeypatch, loss):
 
 @pytest.mark.parametrize(("law", "is_new"), [("2026-12", False), ("2027-01", True), ("2027-02", True)])
 def test_the_registers_and_their_law_tell_the_edition_and_the_values(law, is_new):
-    profiles = profiles_under(law, ["US"])
-    laws = laws_of(profiles)
+    profiles = load_profiles_under(law, ["US"])
+    laws = build_office_laws(profiles)
     assert Registers(profiles, {}, laws).since_2027 is laws["US"].since_2027 is is_new
     assert laws["US"].values["madrid.refusal_months"] == 18
     assert ("calendar.weekend" in laws["US"].values) is is_new

@@ -5,11 +5,11 @@ from functools import cache
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.charts.lag import lag_in_entries, lag_in_time
-from ipchain.report.charts.latency import latency_by_cut, latency_distribution, latency_over_time
-from ipchain.report.charts.leaders import leaders_over_time, leading_shares
-from ipchain.report.charts.space_time import space_time
-from ipchain.report.charts.throughput import throughput_over_time
+from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
+from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution, draw_latency_over_time
+from ipchain.report.charts.leaders import draw_leaders_over_time, draw_leadership_shares
+from ipchain.report.charts.space_time import draw_space_time
+from ipchain.report.charts.throughput import draw_throughput
 from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.latency import gather_latency
 from ipchain.report.data.leaders import gather_leaders
@@ -86,15 +86,15 @@ def charts(played, words):
         gather_leaders(RunFacts(played)),
     )
     return (
-        lag_in_entries(lag, words),
-        lag_in_time(lag, words),
-        latency_distribution(latency, words),
-        latency_by_cut(latency, words),
-        latency_over_time(latency, words),
-        throughput_over_time(gather_throughput(RunFacts(played)), words),
-        leaders_over_time(leaders, words),
-        leading_shares(leaders, words),
-        space_time(gather_messages(RunFacts(played)), words),
+        draw_lag_in_entries(lag, words),
+        draw_lag_in_time(lag, words),
+        draw_latency_distribution(latency, words),
+        draw_latency_breakdown(latency, words),
+        draw_latency_over_time(latency, words),
+        draw_throughput(gather_throughput(RunFacts(played)), words),
+        draw_leaders_over_time(leaders, words),
+        draw_leadership_shares(leaders, words),
+        draw_space_time(gather_messages(RunFacts(played)), words),
     )
 
 

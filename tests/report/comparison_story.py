@@ -4,10 +4,10 @@ from functools import cache
 
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.comparison.build_summary import comparison_summary
+from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
-from ipchain.report.comparison.page import comparison_page
-from ipchain.report.comparison.questions import short_reply
+from ipchain.report.comparison.page import render_comparison_page
+from ipchain.report.comparison.questions import build_short_reply
 from ipchain.scenario.loader import parse
 
 COMPARED = """\
@@ -78,16 +78,16 @@ expect:
 def comparison(text=COMPARED, seeds=None):
     scenario, problems = parse(text, "story.ipchain.yaml")
     assert scenario is not None, [one.text() for one in problems]
-    return compare(scenario, where=WorkerPool(jobs=1), seeds=seeds, reader=short_reply)
+    return compare(scenario, where=WorkerPool(jobs=1), seeds=seeds, reader=build_short_reply)
 
 
 @cache
 def shown(text=COMPARED, seeds=None):
     found = comparison(text, seeds)
     kept = [(run.cell, run.seed) for run in found.runs if run.seed == 2]
-    return gather_comparison(found, comparison_summary(found), "ipchain run story.ipchain.yaml", kept)
+    return gather_comparison(found, summarize_comparison(found), "ipchain run story.ipchain.yaml", kept)
 
 
 @cache
 def html(language="en", text=COMPARED, seeds=None):
-    return comparison_page(shown(text, seeds), language)
+    return render_comparison_page(shown(text, seeds), language)

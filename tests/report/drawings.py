@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from xml.etree import ElementTree as ET
 
-from ipchain.report.charts.svg import width_of
+from ipchain.report.charts.svg import estimate_text_width
 
 _NAMESPACE = "{http://www.w3.org/2000/svg}"
 _PIECE = re.compile(r"([MmLlHhVvAaZz])([^MmLlHhVvAaZz]*)")
@@ -80,7 +80,7 @@ def boxes(figure, letters):
     found = []
     for one in elements(figure, "text"):
         words = one.text or ""
-        wide = width_of(words, letters)
+        wide = estimate_text_width(words, letters)
         x, y = float(one.get("x")), float(one.get("y"))
         left = {"start": x, "middle": x - wide / 2, "end": x - wide}[one.get("text-anchor", "start")]
         top = {"central": y - letters / 2, "hanging": y, None: y - letters}[one.get("dominant-baseline")]

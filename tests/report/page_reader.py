@@ -11,7 +11,7 @@ from tools import require
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load, parse
 
 FAILING = """\
@@ -83,7 +83,7 @@ def dossier(name):
 
 @cache
 def html(name, language="en", reader="member"):
-    return page(dossier(name), language, reader)
+    return render_run_page(dossier(name), language, reader)
 
 
 class _Tree(HTMLParser):
@@ -99,7 +99,7 @@ class _Tree(HTMLParser):
 
 def section_of(run_data, name, language="en"):
     """A section of the member's page as an element of ElementTree; None if the page has no such section."""
-    found = re.search(rf'<section id="{name}".*?</section>', page(run_data, language).decode(), re.DOTALL)
+    found = re.search(rf'<section id="{name}".*?</section>', render_run_page(run_data, language).decode(), re.DOTALL)
     return found and _Tree(found[0]).builder.close()
 
 

@@ -8,7 +8,7 @@ import msgspec
 
 from ipchain.experiment.runner import run
 from ipchain.report.provenance import Invocation
-from ipchain.report.summary import Counts, Judged, made_from, summarise
+from ipchain.report.summary import Counts, Judged, collect_run_inputs, summarise
 from ipchain.scenario.loader import parse
 
 MAKING = Invocation(("ipchain", "run", "story"), datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC), 1_250_000)
@@ -76,7 +76,7 @@ EVERY_KIND = (
 
 def summary(checks=EVERY_KIND, verdict="does-not-hold", **changes):
     played = result()
-    made = summarise(played, made_from(played, b"resolved"), None)
+    made = summarise(played, collect_run_inputs(played, b"resolved"), None)
     written = [one.verdict for one in checks if not one.built_in]
     counts = Counts(*(written.count(word) for word in ("holds", "does-not-hold", "not-tested")))
     return msgspec.structs.replace(

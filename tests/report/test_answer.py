@@ -17,32 +17,32 @@ from test_terminal import spoken
 from wording import with_grounds, wording
 
 import ipchain.answers
-from ipchain.answers.compose import answer_of
-from ipchain.answers.layout import layout_of
+from ipchain.answers.compose import build_answer
+from ipchain.answers.layout import lay_out_answer
 from ipchain.api.result import reading_of
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import FILE, RunData
-from ipchain.report.data.stored import completed
-from ipchain.report.github import annotations
-from ipchain.report.junit import Suite, junit
-from ipchain.report.markdown import first_lines, sheet, sheets
-from ipchain.report.page.verdict import answered
+from ipchain.report.data.stored import backfill_run_data
+from ipchain.report.github import list_annotations
+from ipchain.report.junit import JUnitSuite, format_junit
+from ipchain.report.markdown import format_run_markdown, format_runs_markdown, list_opening_lines
+from ipchain.report.page.verdict import build_answer_header
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.result_folder import ResultFolder
-from ipchain.report.run_files import file_run
-from ipchain.report.summary import made_from, summarise
-from ipchain.report.terminal import ShownRun, conclusion, one_of_several, one_run
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.report.run_files import write_run_folder
+from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.report.terminal import PrintableRun, format_conclusion, format_run_in_batch, format_single_run
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load, parse
-from ipchain.search.fuzz.schedule import drawn
-from ipchain.sentences.catalogue import section
+from ipchain.search.fuzz.schedule import draw_schedule
+from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.clauses import make_literal_clause, round_duration
 from ipchain.sentences.sentence import PLACEHOLDER
-from ipchain.sentences.visible_text import as_json
-from ipchain.testing.answers import properties
+from ipchain.sentences.visible_text import encode_json_file
+from ipchain.testing.answers import build_answer_properties
 
 HEAD = """\
 ipchain: 1
@@ -85,7 +85,7 @@ def shipped(name, *overrides):
 
 
 def without_causes(result):
-    return answer_of(RunFacts(result), [()] * len(questions_of(result.scenario)))
+    return build_answer(RunFacts(result), [()] * len(list_questions(result.scenario)))
 
 
 def true_answer(result):
@@ -96,7 +96,7 @@ def true_answer(result):
 
 def says(text, key, **facts):
     """Whether the text has this clause, with these facts. Other facts, and singular or plural, may be anything."""
-    first, *rest = PLACEHOLDER.split({**section("en", "answer"), **section("en", "law")}[key])
+    first, *rest = PLACEHOLDER.split({**load_section("en", "answer"), **load_section("en", "law")}[key])
     source = re.escape(first)
     for name, form, after in zip(rest[::3], rest[1::3], rest[2::3], strict=True):
         source += (re.escape(str(facts[name])) if name in facts and "|" not in (form or "") else ".*?") + re.escape(
@@ -106,13 +106,17 @@ def says(text, key, **facts):
 
 
 def shown(result, language="en"):
-    summary = summarise(result, made_from(result, b""), None)
-    return ShownRun(summary, Path("runs/story-1"), "new", "ipchain run story", 1, language)
+    summary = summarise(result, collect_run_inputs(result, b""), None)
+    return PrintableRun(summary, Path("runs/story-1"), "new", "ipchain run story", 1, language)
 
 
 def terminal(*runs):
-    lines = one_run(runs[0], verbose=0) if len(runs) == 1 else (x for r in runs for x in one_of_several(r, verbose=0))
-    return spoken([*lines, *conclusion(runs, "holds", 0)]).splitlines()
+    lines = (
+        format_single_run(runs[0], verbose=0)
+        if len(runs) == 1
+        else (x for r in runs for x in format_run_in_batch(r, verbose=0))
+    )
+    return spoken([*lines, *format_conclusion(runs, "holds", 0)]).splitlines()
 
 
 # ---- shipped scenarios ---------------------------------------------------------------------------
@@ -175,7 +179,7 @@ def test_steps_that_share_a_moment_with_a_jump_get_the_date_of_their_side_of_it(
 @pytest.mark.parametrize("model", MODELS)
 def test_drawn_schedules_get_true_answers(model):
     for seed in range(1, 5):
-        true_answer(run(drawn(model, seed), measured=False))
+        true_answer(run(draw_schedule(model, seed), measured=False))
 
 
 @pytest.mark.parametrize("answers", ["sold", "{check: sold, if_holds: no}", "{check: sold, if_holds: neither}"])
@@ -271,13 +275,13 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
     assert lines[-1] == split
     several = terminal(one, shown(played(FILED)))
     assert says(several[-1], "runs-split", count=1)
-    markdown = sheet(one.summary, "x")
+    markdown = format_run_markdown(one.summary, "x")
     assert not [line for line in (*lines, several[-2], *markdown.split("##")[0].splitlines()) if "HOLDS" in line]
-    assert says(sheets([(one.summary, "x")] * 2).splitlines()[2], "runs-split", count=2)
-    assert next(annotations(one.summary, "x")).startswith("::warning ")
-    suite = ET.fromstring(junit([Suite(one.summary, "x")]))[0]
+    assert says(format_runs_markdown([(one.summary, "x")] * 2).splitlines()[2], "runs-split", count=2)
+    assert next(list_annotations(one.summary, "x")).startswith("::warning ")
+    suite = ET.fromstring(format_junit([JUnitSuite(one.summary, "x")]))[0]
     assert suite.find("system-out").text.startswith(split)
-    assert (suite.get("failures"), json.loads(as_json(one.summary))["verdict"]) == ("0", "holds")
+    assert (suite.get("failures"), json.loads(encode_json_file(one.summary))["verdict"]) == ("0", "holds")
 
 
 def test_a_check_that_answers_the_title_is_not_tested_without_an_entry():
@@ -303,12 +307,12 @@ def written(result, language):
     summary = reading_of(result)[0]
     page = result.report(language).html.partition("<header>")[2].partition("</header>")[0]
     yield unescape(re.sub("<[^>]*>", "", page))
-    yield sheet(summary, "x", language).partition("##")[0].replace("\\", "")
+    yield format_run_markdown(summary, "x", language).partition("##")[0].replace("\\", "")
     if language == "en":
-        yield ET.fromstring(junit([Suite(summary, "x")]))[0].find("system-out").text
-        yield next(annotations(summary, "x"))
+        yield ET.fromstring(format_junit([JUnitSuite(summary, "x")]))[0].find("system-out").text
+        yield next(list_annotations(summary, "x"))
         yield unescape(result._repr_html_()).partition("<table>")[0]
-        yield dict(properties(summary.answer))["first_lines"]
+        yield dict(build_answer_properties(summary.answer))["first_lines"]
 
 
 @pytest.mark.slow
@@ -352,7 +356,7 @@ def test_grounds_after_the_second_unfold_on_the_page_and_in_markdown():
     header = unescape(result.report().html.partition("</header>")[0])
 
     assert len(grounds) > 2
-    for text in (header, sheet(reading_of(result)[0], "x").replace("\\", "")):
+    for text in (header, format_run_markdown(reading_of(result)[0], "x").replace("\\", "")):
         before, folded = text.partition("</details>")[0].split("<details>")
         assert [(one in before, one in folded) for one in grounds] == [(i < 2, i >= 2) for i in range(len(grounds))]
 
@@ -364,16 +368,16 @@ def test_a_remark_that_stands_among_the_first_grounds_is_not_repeated():
         make_literal_clause("Something else.").stored(),
     )
 
-    assert layout_of(msgspec.structs.replace(answer, remarks=(dated, other))).remarks == (other,)
+    assert lay_out_answer(msgspec.structs.replace(answer, remarks=(dated, other))).remarks == (other,)
 
 
 def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
     summary = shown(played(FILED + SELLS)).summary
     old = msgspec.structs.replace(summary.answer, questions=(), sentences=(make_literal_clause("All agree.").stored(),))
-    top = answered(old, None, "title", "story", SectionLocalizer("en", "verdict"), ())
+    top = build_answer_header(old, None, "title", "story", SectionLocalizer("en", "verdict"), ())
 
     assert (top.answer, top.asked, top.beside[0]) == (("All agree.",), [], ("In law", old.law.en))
-    assert list(first_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
+    assert list(list_opening_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
 
 
 @pytest.mark.slow
@@ -387,9 +391,9 @@ def test_names_of_a_user_stay_text_in_the_answer():
     parties = tuple(replace(party, name=NASTY + " {right}") for party in result.scenario.parties)
     one = shown(replace(result, scenario=replace(result.scenario, parties=parties)))
     assert "{right}" in one.summary.answer.text()
-    (notice,) = annotations(one.summary, "x")
-    markdown = sheet(one.summary, "x")
-    for text in ("\n".join(terminal(one)), notice, markdown, junit([Suite(one.summary, "x")]).decode()):
+    (notice,) = list_annotations(one.summary, "x")
+    markdown = format_run_markdown(one.summary, "x")
+    for text in ("\n".join(terminal(one)), notice, markdown, format_junit([JUnitSuite(one.summary, "x")]).decode()):
         assert not re.search("\x1b|\u202e|\n::error", text)
     assert "<b>" not in markdown
 
@@ -397,11 +401,11 @@ def test_names_of_a_user_stay_text_in_the_answer():
 @pytest.mark.slow
 @pytest.mark.parametrize("text", [FILED + SELLS, EXPECTED_SPLIT])
 def test_the_events_of_a_folder_give_the_same_answer_again(text, tmp_path):
-    filed = file_run(played(text), tmp_path, MAKING, keep_trace=True)
+    filed = write_run_folder(played(text), tmp_path, MAKING, keep_trace=True)
     data = msgspec.structs.replace(ResultFolder(filed.folder).json(FILE, RunData), answer=None)
-    assert completed(data, filed.folder).answer == filed.summary.answer
+    assert backfill_run_data(data, filed.folder).answer == filed.summary.answer
     (filed.folder / "data/events.jsonl").write_text("{}")
-    assert completed(data, filed.folder).answer is None
+    assert backfill_run_data(data, filed.folder).answer is None
 
 
 # ---- the oracle and the catalogue ----------------------------------------------------------------
@@ -433,7 +437,7 @@ def test_the_oracle_catches_a_planted_falsehood(name, true, false):
 )
 def test_the_oracle_catches_a_hidden_failure(change):
     result = played(EXPECTED_SPLIT)
-    found = falsehoods(result, msgspec.structs.replace(answer_of(RunFacts(result)), **change))
+    found = falsehoods(result, msgspec.structs.replace(build_answer(RunFacts(result)), **change))
     assert [one for one in found if "Chinese" not in one]
 
 
@@ -452,7 +456,7 @@ def test_every_clause_of_the_catalogue_is_used():
     assert [
         key
         for name in ("answer", "law", "left-out")
-        for key in section("en", name)
+        for key in load_section("en", name)
         if key not in whole and not key.startswith((*beginnings,))
     ] == []
 

@@ -6,9 +6,9 @@ from page_reader import Reading, opened_browser, serious_findings
 from paper import printed, squeezed
 from wording import wording
 
-from ipchain.report.findings.briefing import briefing
-from ipchain.report.findings.file import shipped_findings
-from ipchain.report.findings.shown import shown
+from ipchain.report.findings.briefing import render_briefing
+from ipchain.report.findings.file import load_shipped_findings
+from ipchain.report.findings.shown import localize_findings
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.localized import LocalizedText
 
@@ -38,13 +38,13 @@ def opened(browser, folder, page, **how):
 
 
 def with_first(**changes):
-    whole = shipped_findings()
+    whole = load_shipped_findings()
     return replace(whole, findings=(replace(whole.findings[0], **changes), *whole.findings[1:]))
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
-    with opened(browser, tmp_path, briefing(language)) as reading:
+    with opened(browser, tmp_path, render_briefing(language)) as reading:
         paper = printed(reading.page, tmp_path / "briefing.pdf")
         assert reading.page.evaluate(CROWDED) == []
         assert serious_findings(reading.page) == []
@@ -55,7 +55,7 @@ def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
     assert notices == [wording("finding.simulated", language)] * 2
     assert [squeezed(f"{number} / 2") in sheet for number, sheet in enumerate(paper.sheets, 1)] == [True, True]
     if language == "en":  # without a Chinese font, a sheet has boxes and no text
-        told = shown(language)
+        told = localize_findings(language)
         texts = [text for stream in told.streams for one in stream.findings for text in (one.claim, one.decide)]
         assert [text for text in (*texts, *told.not_shown) if not paper.sheets_with(text)] == []
         assert paper.sheets_with(notices[0]) == 2
@@ -63,14 +63,14 @@ def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
 
 def test_a_text_that_is_too_long_for_its_sheet_or_its_figure_would_be_found(browser, tmp_path):
     long = LocalizedText(en="<b>long</b> " * 200)
-    figure = replace(shipped_findings().findings[0].figure, title=long)
-    with opened(browser, tmp_path, briefing("en", with_first(evidence=long, figure=figure))) as reading:
+    figure = replace(load_shipped_findings().findings[0].figure, title=long)
+    with opened(browser, tmp_path, render_briefing("en", with_first(evidence=long, figure=figure))) as reading:
         assert reading.page.evaluate(CROWDED) == [long.en]
-        assert reading.page.locator("article b").count() == len(shipped_findings().findings)
-    with opened(browser, tmp_path, briefing("en", with_first(evidence=long))) as reading:
+        assert reading.page.locator("article b").count() == len(load_shipped_findings().findings)
+    with opened(browser, tmp_path, render_briefing("en", with_first(evidence=long))) as reading:
         assert len(printed(reading.page, tmp_path / "long.pdf").sheets) == 3
 
 
 def test_it_fits_a_phone(browser, tmp_path):
-    with opened(browser, tmp_path, briefing("en"), viewport={"width": 320, "height": 640}) as reading:
+    with opened(browser, tmp_path, render_briefing("en"), viewport={"width": 320, "height": 640}) as reading:
         assert reading.page.evaluate("document.documentElement.scrollWidth") == 320

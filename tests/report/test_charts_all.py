@@ -8,10 +8,10 @@ from msgspec.structs import replace
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
-from ipchain.report.charts.lag import lag_in_entries
-from ipchain.report.charts.space_time import space_time
-from ipchain.report.charts.space_time_data import space_time_data
-from ipchain.report.charts.svg import DESKTOP, PHONE
+from ipchain.report.charts.lag import draw_lag_in_entries
+from ipchain.report.charts.space_time import draw_space_time
+from ipchain.report.charts.space_time_data import encode_space_time_data
+from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE
 from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.series import Band
@@ -32,7 +32,7 @@ def test_a_chart_parses_and_nothing_in_it_leaves_the_drawing(name, language, pla
 
 
 @pytest.mark.sampled(4)
-@pytest.mark.parametrize("letters", [DESKTOP, PHONE])
+@pytest.mark.parametrize("letters", [DESKTOP_FONT_SIZE, PHONE_FONT_SIZE])
 @pytest.mark.parametrize(("name", "language", "place"), EVERY)
 def test_no_text_covers_another_on_a_wide_page_or_on_a_phone(name, language, place, letters):
     assert touching(charts_of(name, language)[place], letters) == []
@@ -84,12 +84,12 @@ def test_names_with_markup_and_escapes_are_text_in_every_chart():
         offices=tuple(msgspec.structs.replace(one, office=OfficeId(HOSTILE)) for one in lag.offices),
     )
     words = Localizer("en")
-    for figure in (space_time(nasty, words), lag_in_entries(lag, words)):
+    for figure in (draw_space_time(nasty, words), draw_lag_in_entries(lag, words)):
         tags = {one.tag.split("}")[1] for one in parsed(figure).iter()}
         assert tags <= {"svg", "title", "desc", "g", "path", "rect", "text"}
         assert "\x1b" not in figure.svg
         assert "\u202e" not in figure.svg
-    data = space_time_data(nasty, words).encode().decode()
+    data = encode_space_time_data(nasty, words).encode().decode()
     assert "<" not in data
     assert "\u202e" not in data
     assert msgspec.json.decode(data)["bands"][0][0].startswith("</script>")
@@ -100,7 +100,7 @@ def test_the_check_for_covered_text_finds_two_labels_at_one_place():
     figure = charts_of("split")[0]
     name = next(one for one in elements(figure, "text") if one.text == "EM")
     second = f'<text x="{name.get("x")}" y="{name.get("y")}" dominant-baseline="central">XX</text>'
-    assert ("EM", "XX") in touching(with_more(figure, second), DESKTOP)
+    assert ("EM", "XX") in touching(with_more(figure, second), DESKTOP_FONT_SIZE)
 
 
 def test_the_check_of_places_finds_a_point_outside():

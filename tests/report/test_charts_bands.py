@@ -11,9 +11,9 @@ from drawings import elements, places
 from wording import wording
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.charts.lag import causing_fault, lag_in_entries
-from ipchain.report.charts.space_time import sent_inside, space_time
-from ipchain.report.charts.svg import DESKTOP, PHONE
+from ipchain.report.charts.lag import draw_lag_in_entries, find_causing_fault
+from ipchain.report.charts.space_time import draw_space_time, list_first_window_messages
+from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE
 from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.latency import gather_latency
 from ipchain.report.data.messages import ARRIVED, gather_messages
@@ -51,9 +51,9 @@ def test_the_check_finds_a_band_that_is_shifted_by_a_second():
     lag = gather_lag(RunFacts(result("split")))
     (band,) = lag.bands
     shifted = Band(band.fault, band.kind, band.since_us + 1_000_000, band.until_us + 1_000_000)
-    assert is_where_the_fault_was(lag_in_entries(lag, Localizer("en")), result("split"))
+    assert is_where_the_fault_was(draw_lag_in_entries(lag, Localizer("en")), result("split"))
     planted = msgspec.structs.replace(lag, bands=(shifted,))
-    assert not is_where_the_fault_was(lag_in_entries(planted, Localizer("en")), result("split"))
+    assert not is_where_the_fault_was(draw_lag_in_entries(planted, Localizer("en")), result("split"))
 
 
 def test_every_request_is_a_point_of_the_drawing():
@@ -80,8 +80,8 @@ def test_the_curve_of_all_requests_rises_from_none_to_all_at_the_right_times():
 def test_every_message_of_the_window_is_an_arrow_and_every_lost_one_has_a_cross():
     for name in ("split", "crash"):
         run = gather_messages(RunFacts(result(name)))
-        figure = space_time(run, Localizer("en"))
-        sent = sent_inside(run)
+        figure = draw_space_time(run, Localizer("en"))
+        sent = list_first_window_messages(run)
         shafts = [one for series in range(8) for one in elements(figure, "path", f"thin s{series}")]
         assert sum(one.get("d").count("M") for one in shafts) == len(sent)
         lost = sum(fate != ARRIVED and at + took <= run.first[1] for at, *_, took, fate in sent)
@@ -103,7 +103,7 @@ def test_the_finding_about_lag_names_the_office_the_fault_and_the_time_to_catch_
     assert worst.office == "AU"
     assert after > 0
     later = Localizer("en").length(after)
-    assert lag_in_entries(lag, Localizer("en")).finding == (
+    assert draw_lag_in_entries(lag, Localizer("en")).finding == (
         wording("charts.lag_caught_up", office="AU", behind=f"{worst.most} entries", fault="cut", after=later)
     )
 
@@ -111,14 +111,14 @@ def test_the_finding_about_lag_names_the_office_the_fault_and_the_time_to_catch_
 def test_a_fault_is_not_blamed_for_a_lag_that_was_as_great_without_it():
     lag = gather_lag(RunFacts(result("split")))
     worst = max(lag.offices, key=lambda one: one.most)
-    assert causing_fault(worst, lag.bands) == lag.bands[0]
+    assert find_causing_fault(worst, lag.bands) == lag.bands[0]
     # The same height once more, long before the fault.
     twice = msgspec.structs.replace(
         worst.entries,
         at_us=(0, 1_000, 2_000, *worst.entries.at_us[1:]),
         values=(0, worst.most, 0, *worst.entries.values[1:]),
     )
-    assert causing_fault(msgspec.structs.replace(worst, entries=twice), lag.bands) is None
+    assert find_causing_fault(msgspec.structs.replace(worst, entries=twice), lag.bands) is None
 
 
 def test_the_table_of_lag_has_the_figures_of_its_offices():
@@ -142,7 +142,11 @@ def test_every_class_of_a_drawing_has_a_rule_and_letters_have_the_sizes_that_wer
     plain = {"value"}
     assert {one for one in used - plain if f".{one} " not in css and f".{one}," not in css} == set()
     sizes = [float(size) for size in re.findall(r"font-size: (\d+)px", css)]
-    assert sizes == [DESKTOP, PHONE, DESKTOP]  # a message diagram is not scaled down on a phone
+    assert sizes == [
+        DESKTOP_FONT_SIZE,
+        PHONE_FONT_SIZE,
+        DESKTOP_FONT_SIZE,
+    ]  # a message diagram is not scaled down on a phone
 
 
 def test_a_fault_with_a_long_name_is_shortened_and_a_dozen_of_them_still_do_not_touch():
@@ -153,8 +157,8 @@ def test_a_fault_with_a_long_name_is_shortened_and_a_dozen_of_them_still_do_not_
         Band(f"a-very-long-name-of-a-fault-number-{place}", "crash", place * 3_000_000, place * 3_000_000 + 2_000_000)
         for place in range(12)
     )
-    figure = lag_in_entries(msgspec.structs.replace(lag, bands=bands), Localizer("en"))
-    assert touching(figure, PHONE) == []
+    figure = draw_lag_in_entries(msgspec.structs.replace(lag, bands=bands), Localizer("en"))
+    assert touching(figure, PHONE_FONT_SIZE) == []
     assert outside(figure) == []
     assert len(elements(figure, "rect", "band")) == 12
     assert "Faults not named here: 4" in figure.note

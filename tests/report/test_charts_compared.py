@@ -6,12 +6,12 @@ import pytest
 from drawings import elements, outside, places, touching
 from wording import pattern, wording
 
+from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.plot import WIDTH
-from ipchain.report.charts.power import OfficePower, power_bars
-from ipchain.report.charts.scale import rounded
-from ipchain.report.charts.scatter import Dimension, Point, Range, scatter
-from ipchain.report.charts.share_bar import Portion, share_bar
-from ipchain.report.charts.svg import DESKTOP, PHONE, width_of
+from ipchain.report.charts.power import OfficePower, draw_power_bars
+from ipchain.report.charts.scatter import Dimension, Point, Range, draw_scatter
+from ipchain.report.charts.share_bar import Portion, draw_share_bar
+from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE, estimate_text_width
 from ipchain.report.page.words import Localizer
 
 COMMUNITY = tuple(
@@ -36,13 +36,13 @@ LINES = {
 
 def every(words):
     return (
-        power_bars("p", "Power", COMMUNITY, words),
-        share_bar(
+        draw_power_bars("p", "Power", COMMUNITY, words),
+        draw_share_bar(
             "s", "Shares", [Portion("EM", 300, "300"), Portion("KR", 200, "200"), Portion("nobody", 1, "1")], words
         ),
-        scatter("f", "Plot", RATE, WAIT, LINES, "load", words),
-        scatter("g", "Plot", RATE, Dimension("Wait", "us", is_log=True), LINES, "load", words),
-        scatter(
+        draw_scatter("f", "Plot", RATE, WAIT, LINES, "load", words),
+        draw_scatter("g", "Plot", RATE, Dimension("Wait", "us", is_log=True), LINES, "load", words),
+        draw_scatter(
             "z",
             "Zero",
             RATE,
@@ -55,7 +55,7 @@ def every(words):
 
 
 @pytest.mark.sampled(4)
-@pytest.mark.parametrize("letters", [DESKTOP, PHONE])
+@pytest.mark.parametrize("letters", [DESKTOP_FONT_SIZE, PHONE_FONT_SIZE])
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("place", range(5))
 def test_nothing_leaves_the_drawing_and_no_text_covers_another(language, place, letters):
@@ -67,7 +67,7 @@ def test_nothing_leaves_the_drawing_and_no_text_covers_another(language, place, 
 
 
 def test_bars_are_as_long_as_the_shares():
-    figure = power_bars("p", "Power", COMMUNITY, Localizer("en"))
+    figure = draw_power_bars("p", "Power", COMMUNITY, Localizer("en"))
     bars = [float(one.get("width")) for one in elements(figure, "rect", "fill s0")[:6]]
     assert [round(bar / bars[0] * 5, 2) for bar in bars] == [5, 5, 5, 3, 3, pytest.approx(0, abs=0.01)]
     assert pattern("charts.power_less", office="LU", share="5.9\xa0%").match(figure.finding)
@@ -77,24 +77,24 @@ def test_bars_are_as_long_as_the_shares():
 @pytest.mark.parametrize("names", [("EM", "RU", "AU"), ("EUIPO", "Rospatent", "IP Australia"), ("EM", "RU", "W" * 60)])
 def test_names_of_offices_stand_beside_their_bars_or_above_them(names):
     third = Fraction(1, 3)
-    figure = power_bars("p", "Power", [OfficePower(name, third, third, third) for name in names], Localizer("en"))
+    figure = draw_power_bars("p", "Power", [OfficePower(name, third, third, third) for name in names], Localizer("en"))
     bars = [one for one in elements(figure, "rect") if float(one.get("height")) == 10]
     assert len(bars) == 9
     for number, said in enumerate(elements(figure, "text", "name")):
         first = bars[3 * number]
-        beside = width_of(said.text) <= float(first.get("x"))
-        above = float(said.get("y")) + PHONE / 2 <= float(first.get("y"))
+        beside = estimate_text_width(said.text) <= float(first.get("x"))
+        above = float(said.get("y")) + PHONE_FONT_SIZE / 2 <= float(first.get("y"))
         assert beside or above, said.text
-        assert width_of(said.text) <= WIDTH
+        assert estimate_text_width(said.text) <= WIDTH
 
 
 def test_power_equal_to_votes_is_said():
     even = [OfficePower(office, *(Fraction(1, 3),) * 3) for office in ("EM", "RU", "AU")]
-    assert power_bars("p", "Power", even, Localizer("en")).finding == wording("charts.power_as_votes")
+    assert draw_power_bars("p", "Power", even, Localizer("en")).finding == wording("charts.power_as_votes")
 
 
 def test_shares_fill_the_bar_and_half_is_counted():
-    figure = share_bar(
+    figure = draw_share_bar(
         "s",
         "Shares",
         [Portion("a", 1, ""), Portion("b", 2, ""), Portion("c", 2, ""), Portion("d", 0, "")],
@@ -125,7 +125,7 @@ def test_shares_fill_the_bar_and_half_is_counted():
     ],
 )
 def test_an_amount_is_rounded_for_reading_and_nearly_all_is_never_all(value, unit, said):
-    assert rounded(Localizer("en"), value, unit, 2).replace("\xa0", " ") == said
+    assert format_rounded_amount(Localizer("en"), value, unit, 2).replace("\xa0", " ") == said
 
 
 @pytest.mark.parametrize(
@@ -138,11 +138,11 @@ def test_an_amount_is_rounded_for_reading_and_nearly_all_is_never_all(value, uni
 )
 def test_nobody_has_the_greatest_share_where_all_are_equal(amounts, said):
     parts = [Portion(name, amount, "") for name, amount in zip("abc", amounts, strict=False)]
-    assert share_bar("s", "Shares", parts, Localizer("en")).finding == said
+    assert draw_share_bar("s", "Shares", parts, Localizer("en")).finding == said
 
 
 def test_points_and_intervals_of_a_plot_stand_at_their_amounts():
-    figure = scatter("f", "Plot", RATE, WAIT, LINES, "load", Localizer("en"))
+    figure = draw_scatter("f", "Plot", RATE, WAIT, LINES, "load", Localizer("en"))
     (x10, y1), (x40, y4) = places(elements(figure, "path", "line s0")[0].get("d"))
     across, up = (places(one.get("d")) for one in elements(figure, "path", "interval s0")[:2])
     assert [10 + 30 * (x - x10) / (x40 - x10) for x, _ in across] == pytest.approx([5, 20], abs=0.02)

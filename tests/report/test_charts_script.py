@@ -9,7 +9,7 @@ from page_reader import Reading, opened_browser
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 
 pytestmark = pytest.mark.slow
 
@@ -19,7 +19,7 @@ SVG = "#space-time-arrows svg"
 @pytest.fixture(scope="module")
 def file(tmp_path_factory):
     path = tmp_path_factory.mktemp("diagram") / "crash.html"
-    path.write_bytes(page(collect_run_data(result("crash")), "en", "engineer"))
+    path.write_bytes(render_run_page(collect_run_data(result("crash")), "en", "engineer"))
     return path
 
 

@@ -14,13 +14,13 @@ from wording import pattern, wording
 from ipchain.api.comparison import Comparison
 from ipchain.api.play import asked_of
 from ipchain.cli.app import main
-from ipchain.experiment.comparisons.comparison import again
-from ipchain.report.comparison.answer import answer_of
-from ipchain.report.comparison.build_summary import comparison_summary
+from ipchain.experiment.comparisons.comparison import rebuild_comparison
+from ipchain.report.comparison.answer import build_comparison_answer
+from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.summary import AxisTold, ComparisonSummary
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_words import LINK_METRICS, METRICS
-from ipchain.sentences.catalogue import section
+from ipchain.sentences.catalogue import load_section
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
 SPLIT = "With consensus = trusting the register split in both runs; with consensus = wary in none of 2."
@@ -38,11 +38,11 @@ def planted(value, seeds, cells=None):
         for run in first
         for seed in range(1, seeds + 1)
     ]
-    made = again(
+    made = rebuild_comparison(
         real.scenario, runs, cells=cells or list(real.cells), seeds=range(1, seeds + 1), signatures="ideal",
         strict=False, ended="completed",
     )  # fmt: skip
-    return comparison_summary(made, figures=[MESSAGES]).answer
+    return summarize_comparison(made, figures=[MESSAGES]).answer
 
 
 def english(sentences):
@@ -122,8 +122,8 @@ def test_a_failed_expectation_comes_before_any_difference():
 
 def test_missing_runs_are_in_the_headline():
     real = comparison(HOLDING)
-    assert comparison_summary(replace(real, runs=real.runs[:3]), figures=()).answer.text().startswith("Not finished")
-    assert "nothing is known" in comparison_summary(replace(real, runs=()), figures=()).answer.text()
+    assert summarize_comparison(replace(real, runs=real.runs[:3]), figures=()).answer.text().startswith("Not finished")
+    assert "nothing is known" in summarize_comparison(replace(real, runs=()), figures=()).answer.text()
 
 
 @pytest.mark.slow
@@ -141,14 +141,14 @@ def test_a_summary_that_was_stored_without_an_answer_gives_the_same_one():
     del stored["answer"]
     for check in stored["checks"]:
         del check["about"], check["outcome"]
-    assert answer_of(msgspec.convert(stored, ComparisonSummary)) == summary.answer
+    assert build_comparison_answer(msgspec.convert(stored, ComparisonSummary)) == summary.answer
 
 
 @pytest.mark.slow
 def test_without_guarantees_a_whole_register_is_not_claimed():
     summary = shown(LIED_TO).summary
     unchecked = msgspec.structs.replace(summary, checks=tuple(one for one in summary.checks if not one.built_in))
-    assert any("it was not checked" in said for said in english(answer_of(unchecked).unknown))
+    assert any("it was not checked" in said for said in english(build_comparison_answer(unchecked).unknown))
 
 
 @pytest.mark.slow
@@ -210,7 +210,7 @@ expect:
 
 
 def test_every_metric_has_its_name_in_both_languages():
-    assert set(section("en", "word-figure")) == set(section("zh", "word-figure")) == {*METRICS, *LINK_METRICS}
+    assert set(load_section("en", "word-figure")) == set(load_section("zh", "word-figure")) == {*METRICS, *LINK_METRICS}
 
 
 LOSES_QUORUM = """\
@@ -246,7 +246,7 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
 
 
 def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():
-    real = comparison_summary(comparison(HOLDING))
+    real = summarize_comparison(comparison(HOLDING))
     choices = [{"links": links, "faults": faults} for links in ("a", "b") for faults in ("c", "d")]
     cells = tuple(
         msgspec.structs.replace(real.cells[0], name="+".join(one.values()), choice=one, runs=2, stalled=2 * (not place))
@@ -256,4 +256,4 @@ def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():
     summary = msgspec.structs.replace(real, cells=cells, axes=axes, checks=(), figures=(), only=(), baseline="a+c")
 
     said = pattern("compared.here-not-there", there=wording("compared.other-cells", count=3), runs=6)
-    assert said.fullmatch(answer_of(summary).sentences[0].en)
+    assert said.fullmatch(build_comparison_answer(summary).sentences[0].en)

@@ -7,8 +7,8 @@ import pytest
 from comparison_story import LIED_TO, comparison, html, shown
 from wording import wording
 
-from ipchain.report.comparison.markdown import comparison_sheet
-from ipchain.report.comparison.terminal import comparison_lines, conclusion
+from ipchain.report.comparison.markdown import format_comparison_markdown
+from ipchain.report.comparison.terminal import format_comparison_conclusion, format_comparison_results
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
 
@@ -21,16 +21,16 @@ def test_a_cell_in_which_a_guarantee_broke_is_never_plainly_good(text):
     assert "same-ledger" in summary.broken_in(trusting) or "parts" in summary.broken_in(trusting)
     assert summary.broken_in(wary) == ()
 
-    lines = [line.text for line in comparison_lines(summary, made=4, took_us=1, verbose=0)]
+    lines = [line.text for line in format_comparison_results(summary, made=4, took_us=1, verbose=0)]
     cells = [line for line in lines if isinstance(line, tuple) and "2 of 2 runs" in line[1]]
     assert {text.split()[0]: label.style for label, text, _ in cells} == {"trusting": "bad", "wary": "good"}
-    label, text, _ = next(conclusion(summary, Path("runs/x"), "ipchain run x", 0)).text
+    label, text, _ = next(format_comparison_conclusion(summary, Path("runs/x"), "ipchain run x", 0)).text
     assert (label.text.strip(), label.style) == ("SPLIT", "bad")
     assert wording("terminal.broke-in", cells="trusting") in text
 
 
 def test_the_sheet_and_the_page_say_so_too():
-    sheet = comparison_sheet(shown(LIED_TO).summary, "ipchain run x")
+    sheet = format_comparison_markdown(shown(LIED_TO).summary, "ipchain run x")
     assert "**SPLIT**: 2 of 2 cells" in sheet
     assert wording("terminal.broke-in", cells="trusting") + "." in sheet
     assert "| trusting | SPLIT; a guarantee broke: same-ledger" in sheet

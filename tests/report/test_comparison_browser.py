@@ -17,14 +17,14 @@ from wording import wording
 from ipchain.experiment.advice.search import advise
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.advice.sheet import advice_page
-from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.data import ComparisonShown, gather_comparison
-from ipchain.report.comparison.page import comparison_page, sheet_of
-from ipchain.report.comparison.questions import short_reply
+from ipchain.report.advice.sheet import render_advice_page
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
+from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
+from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.document.blocks import Bar, Grid, GridCell, GridRow
-from ipchain.report.page.frame import Top
-from ipchain.report.page.sheet import Sheet, sheet_figures, sheet_page
+from ipchain.report.page.frame import PageHeader
+from ipchain.report.page.sheet import Sheet, export_sheet_figures, render_sheet_page
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs.reading import load_needs
 
@@ -45,7 +45,7 @@ def files(tmp_path_factory):
         made[language] = folder / f"report.{language}.html"
         made[language].write_bytes(html(language))
     made["wide"] = folder / "wide.html"
-    made["wide"].write_bytes(sheet_page(wide_sheet(), "en", "en"))
+    made["wide"].write_bytes(render_sheet_page(wide_sheet(), "en", "en"))
     return made
 
 
@@ -54,7 +54,7 @@ def wide_sheet():
     rows = [GridRow(f"candidate {n} · {'Long' * 16}", own) for n, own in enumerate(results)]
     rows.insert(3, GridRow("nothing", [GridCell("does not apply")] * 12))
     grid = Grid("wide", "Wide", [f"Heading{n} {'x' * 64}" for n in range(12)], rows)
-    return Sheet(top=Top("Tab", "Question?", ["Answer."]), tables=[grid])
+    return Sheet(top=PageHeader("Tab", "Question?", ["Answer."]), tables=[grid])
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
@@ -94,7 +94,7 @@ def test_a_picture_is_saved_without_scripts_and_stands_alone(browser, files):
     with Reading(browser, files["en"], java_script_enabled=False) as reading, reading.page.expect_download() as saved:
         reading.page.locator(".save a").first.click()
         saved.value.save_as(path := files["en"].with_name(saved.value.suggested_filename))
-    assert (path.name, path.read_bytes()) == next(sheet_figures(sheet_of(shown(), "en"), "en"))
+    assert (path.name, path.read_bytes()) == next(export_sheet_figures(build_comparison_sheet(shown(), "en"), "en"))
     picture = ET.parse(path).getroot()
     assert wording("page.simulated") in picture.itertext()
     assert "var(" not in path.read_text()
@@ -127,7 +127,9 @@ def test_every_sheet_of_a_single_run_says_that_it_is_simulated_and_has_letters_o
 def test_raft_and_pbft_has_its_bars_on_the_first_screen_and_prints_on_three_sheets(browser, tmp_path):
     """The file is `data/comparison.json` after all 30 seeds: few seeds give no intervals, and so a shorter page."""
     stored = lzma.decompress(Path(__file__).with_name("raft-and-pbft.json.xz").read_bytes())
-    (tmp_path / "report.html").write_bytes(comparison_page(msgspec.json.decode(stored, type=ComparisonShown), "en"))
+    (tmp_path / "report.html").write_bytes(
+        render_comparison_page(msgspec.json.decode(stored, type=ComparisonPageData), "en")
+    )
     with Reading(browser, tmp_path / "report.html") as reading:
         box = reading.page.locator("#cells").bounding_box()
         assert box["y"] + box["height"] < 720
@@ -139,7 +141,7 @@ def test_raft_and_pbft_has_its_bars_on_the_first_screen_and_prints_on_three_shee
 
 def test_advice_prints_on_one_sheet_and_its_exclusions(browser, tmp_path):
     (tmp_path / "advice.html").write_bytes(
-        advice_page(advise(load_needs("three-offices"), where=WorkerPool(jobs=1)).advice)
+        render_advice_page(advise(load_needs("three-offices"), where=WorkerPool(jobs=1)).advice)
     )
     with Reading(browser, tmp_path / "advice.html") as reading:
         last = reading.page.locator("#costs p").last.text_content()
@@ -152,8 +154,8 @@ def test_advice_prints_on_one_sheet_and_its_exclusions(browser, tmp_path):
 
 def test_title_in_transit_says_nothing_twice(browser, tmp_path):
     """Tables are left out, whose rows may be alike, and the author's own words."""
-    found = compare(load("title-in-transit"), where=WorkerPool(jobs=1), seeds=(1,), reader=short_reply)
-    page = comparison_page(gather_comparison(found, comparison_summary(found), "ipchain run"), "en")
+    found = compare(load("title-in-transit"), where=WorkerPool(jobs=1), seeds=(1,), reader=build_short_reply)
+    page = render_comparison_page(gather_comparison(found, summarize_comparison(found), "ipchain run"), "en")
     (tmp_path / "report.html").write_bytes(page)
     with Reading(browser, tmp_path / "report.html") as reading:
         everything_open(reading.page)

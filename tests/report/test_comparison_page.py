@@ -11,18 +11,18 @@ from comparison_story import COMPARED, HOLDING, comparison, html, shown
 from wording import wording
 
 from ipchain.errors import UsageError
-from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.data import ComparisonShown, gather_comparison
-from ipchain.report.comparison.folder import RECORDS, SHOWN
-from ipchain.report.comparison.page import comparison_page, sheet_of
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
+from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE, RUN_RECORDS_FILE
+from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
 from ipchain.report.comparison.summary import OverloadTold
 from ipchain.report.document.blocks import GridCell, Table
-from ipchain.report.page.sheet import sheet_figures
+from ipchain.report.page.sheet import export_sheet_figures
 from ipchain.report.page.words import Localizer
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.rewrite import write_page_again
-from ipchain.sentences.sentence import packed, translate, unpacked
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.sentence import pack_finding, translate, unpack_finding
+from ipchain.sentences.visible_text import encode_json_file
 
 ATTACKS = (
     "<script>alert(1)</script>",
@@ -64,7 +64,7 @@ def elements(page):
 
 def grid_of(data):
     """By cell and heading."""
-    grid = sheet_of(data, "en").tables[-1]
+    grid = build_comparison_sheet(data, "en").tables[-1]
     return {row.name: dict(zip(grid.head, row.results, strict=True)) for row in grid.rows}
 
 
@@ -88,7 +88,7 @@ def test_a_bar_is_the_mean_with_a_ring_for_each_run_and_figures_that_are_alike_a
     assert row["Messages per entry"].bar.runs == pytest.approx(runs)
     alike = wording("word-figure.availability")
     assert alike.capitalize() not in row
-    assert alike in sheet_of(shown(), "en").tables[-1].note
+    assert alike in build_comparison_sheet(shown(), "en").tables[-1].note
 
 
 @pytest.mark.slow
@@ -101,8 +101,8 @@ def test_an_overloaded_cell_has_a_cross_although_its_checks_hold():
 
 
 def test_a_metric_that_the_page_does_not_know_is_shown():
-    raw = as_json(shown(), indented=False).replace(b"messages_per_final", b"zeal")
-    assert grid_of(msgspec.json.decode(raw, type=ComparisonShown))["qqpbft · far"]["Zeal"].bar
+    raw = encode_json_file(shown(), indented=False).replace(b"messages_per_final", b"zeal")
+    assert grid_of(msgspec.json.decode(raw, type=ComparisonPageData))["qqpbft · far"]["Zeal"].bar
 
 
 @pytest.mark.slow
@@ -113,7 +113,7 @@ def test_where_all_holds_it_says_how_sure_that_is():
 
 
 def table_of(name, data):
-    blocks = (block for fold in sheet_of(data, "en").folds for block in fold.blocks)
+    blocks = (block for fold in build_comparison_sheet(data, "en").folds for block in fold.blocks)
     table = next(block for block in blocks if isinstance(block, Table) and block.id == name)
     return [dict(zip(table.head, row, strict=True)) for row in table.rows]
 
@@ -150,9 +150,9 @@ def test_it_says_what_it_rests_on():
 def test_left_over_runs_are_said():
     found = comparison()
     partly = gather_comparison(
-        found, msgspec.structs.replace(comparison_summary(found), left_over=3, ended="budget"), "x"
+        found, msgspec.structs.replace(summarize_comparison(found), left_over=3, ended="budget"), "x"
     )
-    text = text_of(comparison_page(partly, "en"))
+    text = text_of(render_comparison_page(partly, "en"))
     assert wording("comparison.left-over", count=3, total=19) in text
     assert wording("comparison.budget") in text
 
@@ -160,7 +160,7 @@ def test_left_over_runs_are_said():
 @pytest.mark.slow
 def test_an_unfinished_comparison_has_no_tick_and_no_cross():
     found = comparison(text=HOLDING)
-    summary = comparison_summary(found)
+    summary = summarize_comparison(found)
     waiting = tuple(
         msgspec.structs.replace(
             check,
@@ -195,14 +195,14 @@ def test_the_chinese_page_has_every_sentence_in_chinese():
 @pytest.mark.slow
 def test_what_was_seen_in_a_run_is_kept_so_that_any_language_can_tell_it():
     from ipchain.experiment.runner import run
-    from ipchain.scenario.loader import cells_of, load
+    from ipchain.scenario.loader import load, load_all_cells
 
-    scenarios = [load("cable-cut"), load("two-votes"), *cells_of(comparison().scenario)[:1]]
+    scenarios = [load("cable-cut"), load("two-votes"), *load_all_cells(comparison().scenario)[:1]]
     for scenario in scenarios:
         for verdict in run(scenario, seed=1).verdicts:
-            told = msgspec.json.decode(msgspec.json.encode(packed(verdict.observed)))
-            assert unpacked(told) == verdict.observed
-            assert translate(unpacked(told), "zh") == translate(verdict.observed, "zh")
+            told = msgspec.json.decode(msgspec.json.encode(pack_finding(verdict.observed)))
+            assert unpack_finding(told) == verdict.observed
+            assert translate(unpack_finding(told), "zh") == translate(verdict.observed, "zh")
 
 
 # ---- attacks ------------------------------------------------------------------------------------
@@ -212,15 +212,15 @@ def test_what_was_seen_in_a_run_is_kept_so_that_any_language_can_tell_it():
 @pytest.mark.parametrize("attack", ATTACKS)
 def test_whatever_a_writer_writes_is_text(attack):
     """Every word that a writer controls begins with qq; each becomes the attack, in every field at once."""
-    raw = as_json(shown(), indented=False).decode()
+    raw = encode_json_file(shown(), indented=False).decode()
     inside = msgspec.json.encode(attack).decode()[1:-1].replace("\\", "\\\\")
     changed = re.sub(r"qq(title|description|say|why|meridia|norland)", inside, raw)
     assert changed != raw
-    hostile = msgspec.json.decode(changed.encode(), type=ComparisonShown)
+    hostile = msgspec.json.decode(changed.encode(), type=ComparisonPageData)
     for language in ("en", "zh"):
-        page = comparison_page(hostile, language)
+        page = render_comparison_page(hostile, language)
         assert elements(page) == elements(html(language))
-        for _, figure in sheet_figures(sheet_of(hostile, language), language):
+        for _, figure in export_sheet_figures(build_comparison_sheet(hostile, language), language):
             assert {one.tag.partition("}")[2] for one in ET.fromstring(figure).iter()} <= DRAWN
         assert b"\x1b" not in page
         assert "\u202e".encode() not in page
@@ -244,21 +244,24 @@ def test_the_page_loads_nothing_and_allows_only_its_own_script():
 
 
 def test_the_same_comparison_makes_the_same_page():
-    again = msgspec.json.decode(as_json(shown(), indented=False), type=ComparisonShown)
-    assert comparison_page(again, "zh") == html("zh")
+    again = msgspec.json.decode(encode_json_file(shown(), indented=False), type=ComparisonPageData)
+    assert render_comparison_page(again, "zh") == html("zh")
 
 
 def filed(folder, raw, vouched=None):
     """A folder with this dossier, which vouches for it, or for other bytes."""
     (folder / "data").mkdir(exist_ok=True)
-    (folder / RECORDS).touch()
-    (folder / SHOWN).write_bytes(raw)
-    read_checksums = {"code_sha256": "0" * 64, "files_sha256": {SHOWN: hashlib.sha256(vouched or raw).hexdigest()}}
+    (folder / RUN_RECORDS_FILE).touch()
+    (folder / COMPARISON_PAGE_DATA_FILE).write_bytes(raw)
+    read_checksums = {
+        "code_sha256": "0" * 64,
+        "files_sha256": {COMPARISON_PAGE_DATA_FILE: hashlib.sha256(vouched or raw).hexdigest()},
+    }
     (folder / "provenance.json").write_bytes(msgspec.json.encode(read_checksums))
 
 
 def test_the_page_is_written_again_from_the_folder_alone(tmp_path):
-    filed(tmp_path, as_json(shown(), indented=False))
+    filed(tmp_path, encode_json_file(shown(), indented=False))
     path = write_page_again(tmp_path, "zh", "engineer", None)
     assert path.name == "report.zh.html"
     assert path.read_bytes() == html("zh")
@@ -267,20 +270,20 @@ def test_the_page_is_written_again_from_the_folder_alone(tmp_path):
 
 def test_a_damaged_dossier_is_a_typed_error(tmp_path):
     with pytest.raises(UsageError, match=r"it has no data/comparison\.json"):
-        ResultFolder(tmp_path).json(SHOWN, ComparisonShown)
-    for damage in (b"", b"{}", as_json(shown(), indented=False)[:-9], b"\xff\xfe"):
+        ResultFolder(tmp_path).json(COMPARISON_PAGE_DATA_FILE, ComparisonPageData)
+    for damage in (b"", b"{}", encode_json_file(shown(), indented=False)[:-9], b"\xff\xfe"):
         filed(tmp_path, damage)
         with pytest.raises(DamagedRun):
-            ResultFolder(tmp_path).json(SHOWN, ComparisonShown)
+            ResultFolder(tmp_path).json(COMPARISON_PAGE_DATA_FILE, ComparisonPageData)
 
 
 def test_a_dossier_of_which_one_byte_was_changed_is_found_out(tmp_path):
-    raw = as_json(shown(), indented=False)
+    raw = encode_json_file(shown(), indented=False)
     filed(tmp_path, raw)
-    assert ResultFolder(tmp_path).json(SHOWN, ComparisonShown) == shown()
+    assert ResultFolder(tmp_path).json(COMPARISON_PAGE_DATA_FILE, ComparisonPageData) == shown()
     filed(tmp_path, raw.replace(b"does-not-hold", b"holds", 1), raw)
     with pytest.raises(DamagedRun, match="it is not the file that was written"):
-        ResultFolder(tmp_path).json(SHOWN, ComparisonShown)
+        ResultFolder(tmp_path).json(COMPARISON_PAGE_DATA_FILE, ComparisonPageData)
 
 
 def test_the_comparison_of_the_story_is_sound():

@@ -16,21 +16,21 @@ from wording import pattern, wording
 import ipchain
 from ipchain.cli.app import main
 from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.finished_runs import RunCache, line_of
+from ipchain.experiment.comparisons.finished_runs import RunCache, encode_cache_line
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.names import HOUR, SECOND
-from ipchain.report.comparison.answer import answer_of
-from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.questions import short_reply
+from ipchain.report.comparison.answer import build_comparison_answer
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import AxisTold, QuestionTold, ReplyInCell
-from ipchain.report.comparison.variants import Variants
-from ipchain.report.comparison.wording import amount, amount_range, change
+from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.comparison.wording import format_amount_range, format_signed_amount, format_table_amount
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import find, shipped_scenarios
+from ipchain.scenario.files import find_scenario, list_shipped_scenarios
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.translation import translations
+from ipchain.sentences.translation import load_translations
 from ipchain.workbench.calls import Workbench
 
 VOTE = """\
@@ -69,7 +69,7 @@ def said(text):
 
 
 def shipped(name, ask=""):
-    text = re.sub(r"seeds: 1-\d+", "seeds: 1-1", find(name).raw.decode())
+    text = re.sub(r"seeds: 1-\d+", "seeds: 1-1", find_scenario(name).raw.decode())
     return text[: text.index("\nask:")] + f"\nask: {ask}\n" if ask else text
 
 
@@ -100,7 +100,7 @@ def test_nothing_is_played_again(monkeypatch):
         made.append(self.digest)
 
     monkeypatch.setattr(runner.Result, "__init__", counted)
-    found = compare(scenario, seeds=[5], where=ONE, reader=short_reply)
+    found = compare(scenario, seeds=[5], where=ONE, reader=build_short_reply)
     assert set(made) - {""} == {run.trace_sha256 for run in found.runs}
 
 
@@ -177,9 +177,9 @@ def test_answers_gives_the_question_of_a_file_without_ask():
 def test_records_without_replies_keep_their_bytes_and_give_the_main_contrast():
     real = comparison(VOTE, None)
     old = tuple(msgspec.structs.replace(run, replies=()) for run in real.runs)
-    summary = comparison_summary(replace(real, runs=old))
+    summary = summarize_comparison(replace(real, runs=old))
 
-    assert b"replies" not in line_of("key", old[0])
+    assert b"replies" not in encode_cache_line("key", old[0])
     assert summary.questions == ()
     assert "?" not in summary.answer.text()
 
@@ -188,7 +188,9 @@ def test_records_without_replies_keep_their_bytes_and_give_the_main_contrast():
 def test_a_run_that_was_not_asked_is_not_taken_from_the_cache():
     scenario, cache = comparison(VOTE, None).scenario, RunCache(None)
     compare(scenario, seeds=[1], where=ONE, cache=cache)
-    assert all(run.replies for run in compare(scenario, seeds=[1], where=ONE, cache=cache, reader=short_reply).runs)
+    assert all(
+        run.replies for run in compare(scenario, seeds=[1], where=ONE, cache=cache, reader=build_short_reply).runs
+    )
 
 
 @pytest.mark.slow
@@ -229,12 +231,16 @@ def planted(value, unit="", **axes):
         for one in [value(cell.name, seed)]
     )
     question = QuestionTold(kind="outcome", slots={}, question=LocalizedText("Well?"), unit=unit, replies=replies)
-    return answer_of(msgspec.structs.replace(summary, questions=(question,))).sentences[1].en.replace("\xa0", " ")
+    return (
+        build_comparison_answer(msgspec.structs.replace(summary, questions=(question,)))
+        .sentences[1]
+        .en.replace("\xa0", " ")
+    )
 
 
 def test_the_name_of_any_set_of_cells_selects_exactly_these():
     summary = grid(x="abc", y="de")
-    cells, variants = [cell.name for cell in summary.cells], Variants(summary, Localizer("en"))
+    cells, variants = [cell.name for cell in summary.cells], VariantNamer(summary, Localizer("en"))
     for some in (some for count in range(1, 7) for some in combinations(cells, count)):
         parts = [set(re.findall(r"\b[a-e]\b", part)) for part in re.split(r", (?:or )?(?=with)", variants.where(some))]
         named = {x + y for one in parts for x in one & {*"abc"} or "abc" for y in one & {*"de"} or "de"}
@@ -289,12 +295,14 @@ def test_of_many_variants_only_some_are_named():
     ],
 )
 def test_a_figure_has_the_unit_that_people_use(value, unit, text):
-    assert amount(value, unit) == text
-    assert unit == "share" or not value or change(-value, unit) == f"-{text}"
+    assert format_table_amount(value, unit) == text
+    assert unit == "share" or not value or format_signed_amount(-value, unit) == f"-{text}"
 
 
 def test_the_ends_of_a_range_share_a_unit_unless_they_lie_far_apart():
-    ranges = (amount_range(low, 72 * HOUR, "us", Localizer("en")).split() for low in (36 * HOUR, SECOND, 72 * HOUR))
+    ranges = (
+        format_amount_range(low, 72 * HOUR, "us", Localizer("en")).split() for low in (36 * HOUR, SECOND, 72 * HOUR)
+    )
     assert [*map(" ".join, ranges)] == ["1.5 to 3 days", "1 s to 3 days", "3 days"]
 
 
@@ -326,8 +334,8 @@ def test_labels_survive_the_resolved_file_which_has_no_such_key_without_them():
 
 @pytest.mark.slow
 def test_every_shipped_variant_has_a_label_in_chinese_too_or_is_a_protocol():
-    plans = [load(name).compare for name, file in shipped_scenarios() if b"\ncompare:" in file.read_bytes()]
+    plans = [load(name).compare for name, file in list_shipped_scenarios() if b"\ncompare:" in file.read_bytes()]
     axes = [axis for plan in plans for axis in plan.axes if axis.key != "consensus"]
 
     assert len(plans) == 7
-    assert all(dict(axis.labels)[name] in translations("zh") for axis in axes for name in axis.variants)
+    assert all(dict(axis.labels)[name] in load_translations("zh") for axis in axes for name in axis.variants)

@@ -16,7 +16,7 @@ from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.experiment.runner import run
 from ipchain.ledger.transaction import Transaction
 from ipchain.report.folder import PROVENANCE
-from ipchain.report.run_files import file_run
+from ipchain.report.run_files import write_run_folder
 
 
 def files(folder):
@@ -24,7 +24,7 @@ def files(folder):
 
 
 def filed(played, runs, *, keep_trace=True):
-    return file_run(played, runs, MAKING, keep_trace=keep_trace).folder
+    return write_run_folder(played, runs, MAKING, keep_trace=keep_trace).folder
 
 
 def test_a_run_leaves_these_files_and_no_others(tmp_path):
@@ -57,8 +57,8 @@ def test_two_runs_leave_equal_bytes_in_every_file_but_one(tmp_path):
 def test_equal_bytes_also_come_from_other_processes_with_other_hash_seeds(tmp_path):
     script = (
         "import sys; sys.path.insert(0, sys.argv[2]); from pathlib import Path; from results import *\n"
-        "from ipchain.report.run_files import file_run\n"
-        "file_run(result(), Path(sys.argv[1]), MAKING, keep_trace=True)"
+        "from ipchain.report.run_files import write_run_folder\n"
+        "write_run_folder(result(), Path(sys.argv[1]), MAKING, keep_trace=True)"
     )
     here = str(Path(__file__).parent)
     for seed in ("1", "2"):
@@ -152,7 +152,7 @@ def test_a_page_that_cannot_be_made_takes_nothing_else_with_it(tmp_path, monkeyp
     def broken(*_):
         raise InvariantViolation("report.planted")
 
-    monkeypatch.setattr("ipchain.report.run_files.page", broken)
+    monkeypatch.setattr("ipchain.report.run_files.render_run_page", broken)
     with pytest.raises(InvariantViolation, match=r"report\.planted") as raised:
         filed(result(), tmp_path, keep_trace=False)
 

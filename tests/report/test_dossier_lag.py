@@ -8,7 +8,7 @@ from charted import result
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.lag import Lag, gather_lag
-from ipchain.report.data.series import Series, bands_of, thinned
+from ipchain.report.data.series import Series, downsample, list_fault_bands
 from ipchain.trace import EntryExecuted, FaultBegan, FaultEnded, Trace
 
 EFFECT = ("final", "pending")
@@ -91,7 +91,7 @@ def test_a_band_is_as_long_as_its_fault():
     played = result("split")
     began = next(at for at, event in played.trace if isinstance(event, FaultBegan))
     ended = next(at for at, event in played.trace if isinstance(event, FaultEnded))
-    (band,) = bands_of(RunFacts(played))
+    (band,) = list_fault_bands(RunFacts(played))
     assert (band.fault, band.kind, band.since_us, band.until_us) == ("cut", "partition", began, ended)
 
 
@@ -107,7 +107,7 @@ def test_a_fault_that_never_ends_has_a_band_without_an_end_and_one_that_strikes_
         trace.record(*record)
     faults = tuple(replace(played.scenario.faults[0], id=name) for name in "ab")
     run = RunFacts(replace(played, trace=trace, scenario=replace(played.scenario, faults=faults)))
-    assert [(band.fault, band.since_us, band.until_us) for band in bands_of(run)] == [
+    assert [(band.fault, band.since_us, band.until_us) for band in list_fault_bands(run)] == [
         ("a", 1, 3),
         ("b", 2, None),
         ("a", 4, None),
@@ -116,7 +116,7 @@ def test_a_fault_that_never_ends_has_a_band_without_an_end_and_one_that_strikes_
 
 def test_thinning_keeps_the_greatest_and_the_last_of_every_slot():
     points = [(at, (at * 7919) % 101) for at in range(0, 10_000, 3)]
-    kept = thinned(points, 50, 9_999)
+    kept = downsample(points, 50, 9_999)
     assert kept.of == len(points)
     assert kept.is_thinned
     assert len(kept.at_us) <= 101
@@ -130,7 +130,7 @@ def test_thinning_keeps_the_greatest_and_the_last_of_every_slot():
 
 
 def test_a_short_series_is_not_thinned():
-    assert thinned([(1, 2), (3, 4)], 50, 9) == Series((1, 3), (2, 4), 2)
+    assert downsample([(1, 2), (3, 4)], 50, 9) == Series((1, 3), (2, 4), 2)
 
 
 def test_a_run_with_nothing_asked_has_no_lag():

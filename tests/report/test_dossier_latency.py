@@ -11,7 +11,14 @@ from charted import SPLIT, result, scenario
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.data.latency import CURVE, POINTS, SLOWEST, Latency, _points, gather_latency
+from ipchain.report.data.latency import (
+    MAX_CURVE_POINTS,
+    MAX_PLOTTED_REQUESTS,
+    SLOWEST_ALWAYS_PLOTTED,
+    Latency,
+    _build_scatter_plot,
+    gather_latency,
+)
 from ipchain.scenario.loader import parse
 from ipchain.trace import EntryExecuted, Requested
 
@@ -94,20 +101,23 @@ def test_a_99th_percentile_needs_a_thousand_samples():
 def test_a_curve_goes_through_equal_steps_of_rank_from_the_first_to_the_last():
     spread = cut(gather_latency(RunFacts(busy())), "all")
     values = times_by_hand(busy())
-    assert len(spread.curve_us) == CURVE
+    assert len(spread.curve_us) == MAX_CURVE_POINTS
     assert (spread.curve_ranks[0], spread.curve_ranks[-1]) == (1, len(values))
     assert [values[rank - 1] for rank in spread.curve_ranks] == list(spread.curve_us)
 
 
 def test_of_many_points_the_slowest_stay_and_the_others_are_spread_evenly():
     fated = [(due, (due * 7919) % 100_003, "final") for due in range(10_000)]
-    points = _points(fated)
-    assert (points.of, len(points.due_us)) == (10_000, POINTS)
-    assert sorted(points.took_us)[-SLOWEST:] == sorted(took for _, took, _ in fated)[-SLOWEST:]
+    points = _build_scatter_plot(fated)
+    assert (points.of, len(points.due_us)) == (10_000, MAX_PLOTTED_REQUESTS)
+    assert (
+        sorted(points.took_us)[-SLOWEST_ALWAYS_PLOTTED:]
+        == sorted(took for _, took, _ in fated)[-SLOWEST_ALWAYS_PLOTTED:]
+    )
     assert list(points.due_us) == sorted(points.due_us)
     assert (points.due_us[0], points.due_us[-1]) == (0, 9_999)
     gaps = [after - before for before, after in pairwise(points.due_us)]
-    assert max(gaps) <= 2 * 10_000 / (POINTS - SLOWEST)
+    assert max(gaps) <= 2 * 10_000 / (MAX_PLOTTED_REQUESTS - SLOWEST_ALWAYS_PLOTTED)
 
 
 def test_every_request_is_a_point_with_its_fate():

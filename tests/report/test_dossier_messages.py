@@ -11,23 +11,23 @@ from ipchain.checkers.verdict import Finding
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.charts.message_families import FAMILIES, MARK_BY_ID, family_of
-from ipchain.report.charts.space_time import sent_inside, space_time
-from ipchain.report.charts.space_time_data import space_time_data
+from ipchain.report.charts.message_families import FAMILIES, MARK_BY_ID, find_family_index
+from ipchain.report.charts.space_time import draw_space_time, list_first_window_messages
+from ipchain.report.charts.space_time_data import encode_space_time_data
 from ipchain.report.data.messages import (
     ARRIVED,
     LOST_AT_ONCE,
     LOST_AT_RECEIVER,
     LOST_UNDER_WAY,
-    MOST,
-    SLANT,
-    STATIC,
+    MAX_EVENTS,
+    MAX_STATIC_MESSAGES,
+    MAX_WINDOW_IN_DELAYS,
     Messages,
-    _Sent,
+    _MessageLog,
     gather_messages,
 )
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.loader import parse
 from ipchain.trace import NEVER, BlockCommitted, Lost, Sent, VoteCast
@@ -64,11 +64,11 @@ def test_every_message_of_the_trace_is_there_with_its_fate(name):
 def test_a_loss_that_nobody_sent_is_a_bug_of_ours():
     """Planted fault: a `Lost` without its `Sent`."""
     with pytest.raises(InvariantViolation):
-        _Sent({"EM": 0, "RU": 1}).observe(5, Lost("EM", "RU", "Relay", "partition"))
+        _MessageLog({"EM": 0, "RU": 1}).observe(5, Lost("EM", "RU", "Relay", "partition"))
 
 
 def test_of_two_messages_on_one_line_the_one_due_now_is_lost_at_a_stopped_office():
-    sent = _Sent({"EM": 0, "RU": 1})
+    sent = _MessageLog({"EM": 0, "RU": 1})
     sent.observe(1, Sent("EM", "Relay", 9, ("RU",), [50]))
     sent.observe(2, Sent("EM", "Relay", 9, ("RU",), [40]))
     sent.observe(40, Lost("EM", "RU", "Relay", "stopped"))
@@ -79,7 +79,7 @@ def test_of_two_messages_on_one_line_the_one_due_now_is_lost_at_a_stopped_office
 
 def test_a_live_loss_belongs_to_the_message_that_was_due_just_before_it():
     """A live run handles a message slightly late, after its receiver was killed."""
-    sent = _Sent({"EM": 0, "RU": 1}, may_wait=True)
+    sent = _MessageLog({"EM": 0, "RU": 1}, may_wait=True)
     for at, arrival in ((1, 30), (2, 40), (3, 60)):
         sent.observe(at, Sent("EM", "Relay", 9, ("RU",), [arrival]))
     sent.observe(41, Lost("EM", "RU", "Relay", "stopped"))
@@ -127,11 +127,11 @@ def test_the_first_window_begins_a_little_before_the_first_fault(name):
     assert run.start_us == run.bands[0].since_us
     assert first <= run.start_us < last
     assert run.start_us - first <= (last - run.start_us) // 10
-    assert len(sent_inside(run)) <= STATIC
+    assert len(list_first_window_messages(run)) <= MAX_STATIC_MESSAGES
     inside = [at for at in run.messages.at_us if first <= at < last]
-    assert len(inside) <= STATIC
+    assert len(inside) <= MAX_STATIC_MESSAGES
     usual = sorted(took for took in run.messages.took_us if took)
-    assert last - run.start_us <= SLANT * usual[len(usual) * 9 // 10 + 1]
+    assert last - run.start_us <= MAX_WINDOW_IN_DELAYS * usual[len(usual) * 9 // 10 + 1]
 
 
 def test_a_failure_before_the_first_fault_begins_the_window():
@@ -139,7 +139,7 @@ def test_a_failure_before_the_first_fault_begins_the_window():
     bad = replace(played.verdicts[0], finding=Finding.DOES_NOT_HOLD, first_bad_at=7_000_000)
     run = gather_messages(RunFacts(replace(played, verdicts=(bad, *played.verdicts[1:]))))
     assert (run.start_us, run.start_check, run.start_fault) == (7_000_000, bad.id, "")
-    assert bad.id in space_time(run, Localizer("en")).note
+    assert bad.id in draw_space_time(run, Localizer("en")).note
 
 
 def test_a_run_without_its_messages_says_so_and_shows_what_offices_did():
@@ -147,7 +147,7 @@ def test_a_run_without_its_messages_says_so_and_shows_what_offices_did():
     assert not run.recorded
     assert not run.messages.at_us
     assert run.marks.at_us
-    figure = space_time(run, Localizer("en"))
+    figure = draw_space_time(run, Localizer("en"))
     assert "did not record" in figure.finding
     assert "block" in "".join(row[2] for row in figure.table.rows)
 
@@ -157,19 +157,19 @@ def test_a_long_run_keeps_25000_events_from_the_first_fault_on_and_its_page_is_s
     played = result("many")
     run = gather_messages(RunFacts(played))
     kept = len(run.messages.at_us) + len(run.marks.at_us)
-    assert run.messages_of + run.marks_of > MOST
-    assert kept == MOST >= 20_000
+    assert run.messages_of + run.marks_of > MAX_EVENTS
+    assert kept == MAX_EVENTS >= 20_000
     assert run.since_us <= run.start_us
     sent = [at for at, event in played.trace if isinstance(event, Sent) for _ in event.receivers]
     assert sum(run.since_us < at < run.until_us for at in sent) == sum(
         run.since_us < at < run.until_us for at in run.messages.at_us
     )
-    assert len(page(collect_run_data(played), "en", "researcher")) < 3_000_000
+    assert len(render_run_page(collect_run_data(played), "en", "researcher")) < 3_000_000
 
 
 def test_the_data_in_the_page_are_the_events():
     run = gather_messages(RunFacts(result("crash")))
-    data = msgspec.json.decode(space_time_data(run, Localizer("en")).encode())
+    data = msgspec.json.decode(encode_space_time_data(run, Localizer("en")).encode())
     offices, at, found = len(data["offices"]), 0, []
     flat = data["messages"]
     for place in range(0, len(flat), 3):
@@ -189,10 +189,10 @@ def test_every_message_of_the_protocols_belongs_to_a_family():
 
     for name in ("split", "crash", "many"):
         for kind in gather_messages(RunFacts(result(name))).kinds:
-            assert FAMILIES[family_of(kind)].id != "other", kind
+            assert FAMILIES[find_family_index(kind)].id != "other", kind
     for module, known in ((raft, "RequestVote"), (pbft, "NewView")):
         assert hasattr(module, known)
-    assert FAMILIES[family_of("Unheard")].id == "other"
+    assert FAMILIES[find_family_index("Unheard")].id == "other"
 
 
 def test_the_value_survives_its_file():

@@ -5,7 +5,7 @@ import pytest
 from charted import result
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.throughput import SLOTS, Throughput, gather_throughput, slot_length
+from ipchain.report.data.throughput import MAX_SLOTS, Throughput, choose_slot_length, gather_throughput
 from ipchain.trace import EntryExecuted, Requested
 
 SECOND = 1_000_000
@@ -65,14 +65,14 @@ def test_inside_and_outside_faults_are_all_of_the_run():
     ("end", "length"), [(0, 1), (120 * SECOND, 1), (121 * SECOND, 2), (600 * SECOND, 5), (86_400 * SECOND, 900)]
 )
 def test_a_slot_is_the_shortest_that_leaves_120_of_them(end, length):
-    assert slot_length(end) == length * SECOND
-    assert end <= SLOTS * length * SECOND
+    assert choose_slot_length(end) == length * SECOND
+    assert end <= MAX_SLOTS * length * SECOND
 
 
 def test_a_very_long_run_has_slots_of_whole_hours():
     end = 400 * 86_400 * SECOND
-    assert slot_length(end) % (3_600 * SECOND) == 0
-    assert -(-end // slot_length(end)) <= SLOTS
+    assert choose_slot_length(end) % (3_600 * SECOND) == 0
+    assert -(-end // choose_slot_length(end)) <= MAX_SLOTS
 
 
 def test_the_value_survives_its_file():

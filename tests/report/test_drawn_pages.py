@@ -6,8 +6,8 @@ import pytest
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
-from ipchain.search.fuzz.schedule import drawn
+from ipchain.report.page.render import render_run_page
+from ipchain.search.fuzz.schedule import draw_schedule
 
 
 @pytest.mark.slow
@@ -25,7 +25,7 @@ from ipchain.search.fuzz.schedule import drawn
     ],
 )
 def test_a_drawn_schedule_has_its_page_in_both_languages(model, seed, processing_us):
-    schedule = drawn(model, seed, draw=1)
+    schedule = draw_schedule(model, seed, draw=1)
     dossier = collect_run_data(run(replace(schedule, network=replace(schedule.network, processing_us=processing_us))))
     for language in ("en", "zh"):
-        assert page(dossier, language, "researcher").startswith(b"<!doctype html>")
+        assert render_run_page(dossier, language, "researcher").startswith(b"<!doctype html>")

@@ -9,14 +9,14 @@ import pytest
 from msgspec.structs import replace
 
 from ipchain.errors import UsageError
-from ipchain.report.findings.check import NOTHING, check
-from ipchain.report.findings.figures import WIDTH, figure_of
-from ipchain.report.findings.file import NAMED, findings_in, number_in, shipped_findings
-from ipchain.report.findings.shown import shown
+from ipchain.report.findings.check import MISSING_VALUE, check_findings
+from ipchain.report.findings.figures import WIDTH, draw_figure
+from ipchain.report.findings.file import PLACEHOLDER, load_shipped_findings, parse_findings, parse_number
+from ipchain.report.findings.shown import localize_findings
 from ipchain.rights import legal_effect, register
 from ipchain.sentences.catalogue import LANGUAGES
 
-FINDINGS = {one.id: one for one in shipped_findings().findings}
+FINDINGS = {one.id: one for one in load_shipped_findings().findings}
 
 OWN = """\
 introduction: {en: Read this.}
@@ -36,11 +36,11 @@ findings:
 
 
 def own(value, runs="run: double-sale", claim="It is {it}."):
-    return findings_in(OWN.replace("CLAIM", claim).replace("RUNS", runs).replace("VALUE", value)).findings[0]
+    return parse_findings(OWN.replace("CLAIM", claim).replace("RUNS", runs).replace("VALUE", value)).findings[0]
 
 
 def contradicted(*findings):
-    return {f"{one.finding}.{one.name}": (one.stated, one.found) for one in check(findings) if not one.holds}
+    return {f"{one.finding}.{one.name}": (one.stated, one.found) for one in check_findings(findings) if not one.holds}
 
 
 @pytest.mark.slow
@@ -54,7 +54,7 @@ def test_the_runs_give_every_value_of_the_shipped_findings():
 
 @pytest.mark.slow
 def test_a_law_that_lets_every_office_accept_a_licence_of_wipo_contradicts_the_finding(monkeypatch):
-    by_class = legal_effect._by_class
+    by_class = legal_effect._find_effect_by_route
 
     def accepting(dealing, profile, route, today):
         if (fact := profile.madrid.ib_licence_effect) and not fact.value:
@@ -62,14 +62,14 @@ def test_a_law_that_lets_every_office_accept_a_licence_of_wipo_contradicts_the_f
             profile = replace(profile, madrid=madrid)
         return by_class(dealing, profile, route, today)
 
-    monkeypatch.setattr(legal_effect, "_by_class", accepting)
+    monkeypatch.setattr(legal_effect, "_find_effect_by_route", accepting)
     stated, found = contradicted(FINDINGS["legal-effect"])["legal-effect.binds"]
     assert int(found) > int(stated)
 
 
 @pytest.mark.slow
 def test_a_law_that_forgets_the_day_of_receipt_contradicts_the_finding(monkeypatch):
-    monkeypatch.setattr(register, "counts_from", lambda _parsed, _law, today: today)
+    monkeypatch.setattr(register, "find_effective_date", lambda _parsed, _law, today: today)
     wrong = contradicted(FINDINGS["dating-rule"])
     assert wrong["dating-rule.priority_by_receipt"] == ("counts", "lost")
     assert "dating-rule.by_entry" not in wrong
@@ -83,17 +83,17 @@ def test_a_law_that_forgets_the_day_of_receipt_contradicts_the_finding(monkeypat
     ("value", "found"),
     [
         ("ask: {owner: drill}, pick: value.drill.record", "umbra"),
-        ("ask: {owner: drill}, pick: value.hammer.record", NOTHING),
+        ("ask: {owner: drill}, pick: value.hammer.record", MISSING_VALUE),
         ("ask: {owner: drill}, pick: value.drill.in_law, names: all", "US"),
-        ("ask: {owner: drill}, pick: value.drill.record.umbra, count: all", NOTHING),
+        ("ask: {owner: drill}, pick: value.drill.record.umbra, count: all", MISSING_VALUE),
         ("but_for: central, pick: finding", "same"),
-        ("but_for: dated_by, pick: finding, runs: same", NOTHING),
+        ("but_for: dated_by, pick: finding, runs: same", MISSING_VALUE),
         ("expect: record-and-law", "HOLDS"),
-        ("expect: no-such-check", NOTHING),
+        ("expect: no-such-check", MISSING_VALUE),
         ("step: first-sale", "refused"),
-        ("step: no-such-step", NOTHING),
-        ("step: first-sale no-such-step, count: refused", NOTHING),
-        ("fault: no-such-fault", NOTHING),
+        ("step: no-such-step", MISSING_VALUE),
+        ("step: first-sale no-such-step, count: refused", MISSING_VALUE),
+        ("fault: no-such-fault", MISSING_VALUE),
         ("story: parties.umbra.id", "umbra"),
     ],
 )
@@ -102,7 +102,7 @@ def test_a_value_is_what_its_source_gives_and_nothing_if_the_run_lacks_it(value,
 
 
 def test_stating_nothing_does_not_hold_either():
-    assert contradicted(own(f"is: {NOTHING}, step: no-such-step"))
+    assert contradicted(own(f"is: {MISSING_VALUE}, step: no-such-step"))
 
 
 @pytest.mark.sampled(2)
@@ -118,7 +118,7 @@ def test_every_run_must_give_a_value_unless_it_is_a_mean_or_counts_runs(value, f
 def test_a_ratio_is_taken_before_its_values_are_rounded():
     text = OWN.replace("RUNS", "run: double-sale, seeds: 1-2").replace("it: {VALUE}", "VALUE")
     text = text.replace("VALUE", "a: {is: 2, story: seed, mean: true}, b: {is: 2, story: seed, runs: all}")
-    assert contradicted(*findings_in(text + "    ratios: {it: {is: 100 %, of: a, to: b}}").findings) == {
+    assert contradicted(*parse_findings(text + "    ratios: {it: {is: 100 %, of: a, to: b}}").findings) == {
         "own.it": ("100 %", "75 %")
     }
 
@@ -128,14 +128,14 @@ def test_a_ratio_is_taken_before_its_values_are_rounded():
     [("42 %", 0.4249, "42 %"), ("31.5 %", 0.3, "30.0 %"), ("82 s", 82_500_001, "83 s"), ("2/3", 0.75, "3/4")],
 )
 def test_a_result_is_rounded_as_the_stated_number_is(stated, size, written):
-    number = number_in(stated)
-    assert number.like_this(type(number.size)(size)) == written
+    number = parse_number(stated)
+    assert number.format_alike(type(number.size)(size)) == written
 
 
 def test_a_run_that_two_findings_name_is_played_once():
     announced = []
     one = own("is: refused, step: first-sale")
-    assert all(each.holds for each in check([one, replace(one, id="other")], announced.append))
+    assert all(each.holds for each in check_findings([one, replace(one, id="other")], announced.append))
     assert announced == [1]
 
 
@@ -154,7 +154,7 @@ def test_a_run_that_two_findings_name_is_played_once():
 )
 def test_a_mistake_in_the_file_is_named(mistake, named):
     with pytest.raises(UsageError, match=rf"findings\.yaml: .*{named}"):
-        check([own(**mistake)])
+        check_findings([own(**mistake)])
 
 
 # ---- the texts -------------------------------------------------------------------------------------
@@ -166,7 +166,7 @@ NO_NUMBERS = {"party", "priority", "majority", "unanimity", "authority", "securi
 
 
 def own_numbers(finding):
-    texts = (NAMED.sub("", text.in_language(language)) for text in finding.texts() for language in LANGUAGES)
+    texts = (PLACEHOLDER.sub("", text.in_language(language)) for text in finding.texts() for language in LANGUAGES)
     return [found[0] for text in texts for found in NUMBER.finditer(text) if found[0].lower() not in NO_NUMBERS]
 
 
@@ -176,14 +176,14 @@ def test_no_text_has_a_number_of_its_own():
 
 
 def test_every_sentence_has_its_chinese_with_the_same_values():
-    whole = shipped_findings()
+    whole = load_shipped_findings()
     for text in (whole.introduction, *whole.not_shown, *(text for one in whole.findings for text in one.texts())):
-        assert not re.search(r"\b(?!ipchain)[a-z]{2}", NAMED.sub("", text.in_language("zh")), re.ASCII), text.en
-        assert set(NAMED.findall(text.zh or text.en)) == set(NAMED.findall(text.en)), text.en
+        assert not re.search(r"\b(?!ipchain)[a-z]{2}", PLACEHOLDER.sub("", text.in_language("zh")), re.ASCII), text.en
+        assert set(PLACEHOLDER.findall(text.zh or text.en)) == set(PLACEHOLDER.findall(text.en)), text.en
 
 
 def test_every_stream_has_findings_and_they_are_numbered_in_order():
-    streams = shown("en").streams
+    streams = localize_findings("en").streams
     assert all(stream.findings for stream in streams)
     assert [one.number for stream in streams for one in stream.findings] == list(range(1, len(FINDINGS) + 1))
 
@@ -191,7 +191,9 @@ def test_every_stream_has_findings_and_they_are_numbered_in_order():
 def test_the_manual_has_the_claims_as_they_are():
     page = (Path(__file__).parents[2] / "docs" / "findings.md").read_text(encoding="utf-8")
     section = page.partition("## What the runs show\n")[2].partition("\n## ")[0]
-    lines = [f"- **{one.name}.** {' '.join(each.claim for each in one.findings)}" for one in shown("en").streams]
+    lines = [
+        f"- **{one.name}.** {' '.join(each.claim for each in one.findings)}" for one in localize_findings("en").streams
+    ]
     assert [line for line in section.splitlines() if line.startswith("- ")] == lines
 
 
@@ -199,11 +201,11 @@ def test_the_manual_has_the_claims_as_they_are():
 
 
 def drawn(name, tag):
-    return [one.attrib for one in ET.fromstring(figure_of(FINDINGS[name], "en")).iter(tag)]
+    return [one.attrib for one in ET.fromstring(draw_figure(FINDINGS[name], "en")).iter(tag)]
 
 
 def test_the_shapes_of_a_figure_have_the_sizes_of_its_values():
-    stated = {f"{one.id}.{name}": number_in(text) for one in FINDINGS.values() for name, text in one.stated.items()}
+    stated = {f"{one.id}.{name}": parse_number(text) for one in FINDINGS.values() for name, text in one.stated.items()}
 
     def size(name):
         return float(stated[name].size)
@@ -225,5 +227,5 @@ def test_the_shapes_of_a_figure_have_the_sizes_of_its_values():
 
 
 def test_text_stays_text_in_a_figure():
-    figure = ET.fromstring(figure_of(own("is: <b>, story: seed", claim="<i>&{it}"), "en"))
+    figure = ET.fromstring(draw_figure(own("is: <b>, story: seed", claim="<i>&{it}"), "en"))
     assert [one.text for one in figure.iter("text")] == [figure.get("aria-label")] == ["<i>&<b>"]

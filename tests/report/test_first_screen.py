@@ -11,12 +11,12 @@ from wording import wording
 
 import ipchain
 from ipchain.answers.model import Cause
-from ipchain.answers.replies import asked, reply_to
+from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.document.terminal import Terminal
-from ipchain.report.terminal import ShownRun, one_run
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.report.terminal import PrintableRun, format_single_run
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import make_literal_clause
@@ -59,8 +59,8 @@ JUMP = "  - jump: 1 year\n"
 @pytest.mark.parametrize("name", ANSWERS)
 def test_a_shipped_scenario_answers_its_question_in_both_languages(name):
     facts = RunFacts(run(load(name), measured=False))
-    question = questions_of(facts.scenario)[0]
-    told = asked(question, reply_to(facts, question))
+    question = list_questions(facts.scenario)[0]
+    told = localize_reply(question, reply_to(facts, question))
     assert told.answer.en.startswith(ANSWERS[name])
     assert (told.question.en[-1], told.question.zh[-1]) == ("?", "\N{FULLWIDTH QUESTION MARK}")
     assert told.answer.zh != told.answer.en
@@ -81,7 +81,7 @@ def test_a_shipped_scenario_answers_its_question_in_both_languages(name):
     ],
 )
 def test_without_ask_the_check_under_answers_or_the_last_step_gives_the_question(more, question):
-    assert questions_of(ipchain.load(STORY + more).value) == (question,)
+    assert list_questions(ipchain.load(STORY + more).value) == (question,)
 
 
 def test_a_licence_that_binds_although_it_was_refused_is_explained_by_the_law_that_lets_it():
@@ -127,7 +127,9 @@ def printed(answer, *, grounds, causes, verbose=0):
     questions = (replace(answer.questions[0], because=because, but_for=but_for),)
     made = replace(summary(), answer=replace(answer, questions=questions))
     stream = io.StringIO()
-    Terminal(stream, colour=False).draw(one_run(ShownRun(made, Path("runs"), "new", "", 1), verbose=verbose))
+    Terminal(stream, colour=False).draw(
+        format_single_run(PrintableRun(made, Path("runs"), "new", "", 1), verbose=verbose)
+    )
     return stream.getvalue()
 
 

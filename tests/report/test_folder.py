@@ -6,7 +6,7 @@ import pytest
 
 from ipchain.errors import ComputerError
 from ipchain.report import folder
-from ipchain.report.folder import PlaceTaken, point_latest, ready, write_again, write_new
+from ipchain.report.folder import PlaceTaken, point_latest, prepare_runs_folder, replace_folder, write_new
 
 
 def contents(**files):
@@ -39,14 +39,14 @@ def test_a_file_in_the_way_is_a_taken_place(tmp_path):
 
 def test_the_same_files_again_are_identical_whatever_the_provenance(tmp_path):
     write_new(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"monday",))])
-    assert write_again(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"friday",))])
+    assert replace_folder(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"friday",))])
     assert (tmp_path / "a/provenance.json").read_bytes() == b"friday"
 
 
 @pytest.mark.parametrize("files", [{"summary": "t"}, {"summary": "s", "more": ""}, {"other": "s"}, {"summary": "ss"}])
 def test_other_files_replace_the_folder_and_are_not_identical(tmp_path, files):
     write_new(tmp_path / "a", contents(summary="s"))
-    assert not write_again(tmp_path / "a", contents(**files))
+    assert not replace_folder(tmp_path / "a", contents(**files))
     assert listing(tmp_path / "a") == sorted(files)
     assert listing(tmp_path)[0] == "a"
 
@@ -68,7 +68,7 @@ def test_a_full_disk_leaves_no_half_folder(tmp_path):
 def test_a_full_disk_keeps_the_folder_that_was_there(tmp_path):
     write_new(tmp_path / "a", contents(summary="first"))
     with pytest.raises(ComputerError):
-        write_again(tmp_path / "a", [("summary", FullDisk())])
+        replace_folder(tmp_path / "a", [("summary", FullDisk())])
     assert (tmp_path / "a/summary").read_text() == "first"
     assert listing(tmp_path) == ["a", "a/summary"]
 
@@ -91,7 +91,7 @@ def test_when_the_new_folder_cannot_be_put_in_place_the_old_one_comes_back(tmp_p
 
     monkeypatch.setattr(folder, "_rename_to_free", refuse)
     with pytest.raises(ComputerError, match="Input/output error"):
-        write_again(tmp_path / "a", contents(summary="second"))
+        replace_folder(tmp_path / "a", contents(summary="second"))
     assert (tmp_path / "a/summary").read_text() == "first"
     assert listing(tmp_path) == ["a", "a/summary"]
 
@@ -112,13 +112,13 @@ def test_a_real_limit_on_file_size_is_a_full_computer(tmp_path):
 
 
 def test_readiness_is_found_out_before_anything_runs(tmp_path):
-    ready(tmp_path / "deep/runs")
+    prepare_runs_folder(tmp_path / "deep/runs")
     assert listing(tmp_path) == ["deep", "deep/runs"]
     (tmp_path / "file").write_text("")
     with pytest.raises(ComputerError, match="file"):
-        ready(tmp_path / "file")
+        prepare_runs_folder(tmp_path / "file")
     with pytest.raises(ComputerError, match="/proc/ipchain"):
-        ready(folder.Path("/proc/ipchain"))
+        prepare_runs_folder(folder.Path("/proc/ipchain"))
 
 
 def test_latest_leads_to_the_newest_run(tmp_path):
@@ -157,9 +157,9 @@ def test_what_others_left_in_the_folder_stays_when_the_run_is_written_again(tmp_
     (folder / "data").mkdir()
     (folder / "data/runs.csv").write_text("exported")
     (folder / "report.zh.html").write_text("page")
-    assert write_again(folder, (*files(b"first"), ("gone.txt", (b"ours",)))) is True
+    assert replace_folder(folder, (*files(b"first"), ("gone.txt", (b"ours",)))) is True
     assert (folder / "report.zh.html").read_text() == "page"
-    assert write_again(folder, files(b"second")) is False
+    assert replace_folder(folder, files(b"second")) is False
     assert (folder / "summary.json").read_bytes() == b"second"
     assert (folder / "my-notes.txt").read_text() == "mine"
     assert (folder / "data/runs.csv").read_text() == "exported"

@@ -2,11 +2,11 @@ import pytest
 from results import NASTY, check, summary
 
 from ipchain.errors import ComputerError
-from ipchain.report.github import annotations, append_job_summary, is_github
+from ipchain.report.github import append_job_summary, is_github, list_annotations
 
 
 def test_every_check_that_needs_attention_is_annotated_at_its_line():
-    told = list(annotations(summary(), "scenarios/a.ipchain.yaml"))
+    told = list(list_annotations(summary(), "scenarios/a.ipchain.yaml"))
     assert [line.split("title=")[0] for line in told] == [
         "::error file=scenarios/a.ipchain.yaml,line=130,",
         "::error file=scenarios/a.ipchain.yaml,line=10,",
@@ -17,11 +17,11 @@ def test_every_check_that_needs_attention_is_annotated_at_its_line():
 
 
 def test_under_strict_a_should_is_an_error():
-    assert all(line.startswith("::error") for line in annotations(summary(strict=True), "a"))
+    assert all(line.startswith("::error") for line in list_annotations(summary(strict=True), "a"))
 
 
 def test_texts_cannot_start_commands_or_properties_of_their_own():
-    (line,) = annotations(summary((check(NASTY, "does-not-hold", observed="50 %\n::set-env x"),)), "a,b:c")
+    (line,) = list_annotations(summary((check(NASTY, "does-not-hold", observed="50 %\n::set-env x"),)), "a,b:c")
     assert "\n" not in line
     assert "file=a%2Cb%3Ac,line=10," in line
     assert r"50 %25\n::set-env" in line

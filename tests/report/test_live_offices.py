@@ -6,14 +6,14 @@ from fractions import Fraction
 import pytest
 
 from ipchain.experiment.runner import run
-from ipchain.identity.keys import signed_with
+from ipchain.identity.keys import is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import PURPOSE
 from ipchain.names import SECOND
 from ipchain.report.live.offices import LedgerStatus
 from ipchain.scenario.loader import load
-from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario_driver.office_keys import simulated_network
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario_driver.office_keys import format_simulated_network
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import EntryExecuted, LedgerShown, VotesCounted
 
@@ -40,7 +40,7 @@ class History:
     """An observer that can also tell the status at an earlier moment."""
 
     def begin(self, scenario, signatures):
-        self.first = {part.ledger: LedgerStatus(part, signatures) for part in ledgers_of(scenario)}
+        self.first = {part.ledger: LedgerStatus(part, signatures) for part in split_by_ledger(scenario)}
         self.events = []
         return LedgerStatus.watches
 
@@ -80,7 +80,9 @@ def waiting(status):
 
 def has_signed(key, result, reference):
     entry = next(event for _, event in result.trace.only(EntryExecuted) if event.reference == reference)
-    return signed_with(key, simulated_network(result.scenario), entry.signer, PURPOSE, entry.body, entry.signature)
+    return is_signed_with_key(
+        key, format_simulated_network(result.scenario), entry.signer, PURPOSE, entry.body, entry.signature
+    )
 
 
 @pytest.mark.parametrize(

@@ -15,12 +15,12 @@ from ipchain.report import rewrite as again
 from ipchain.report.data.run import FILE
 from ipchain.report.result_folder import DamagedRun
 from ipchain.report.rewrite import write_page_again
-from ipchain.report.run_files import file_run
+from ipchain.report.run_files import write_run_folder
 
 
 @pytest.fixture(scope="module")
 def original(tmp_path_factory):
-    return file_run(result(), tmp_path_factory.mktemp("runs"), MAKING, keep_trace=False).folder
+    return write_run_folder(result(), tmp_path_factory.mktemp("runs"), MAKING, keep_trace=False).folder
 
 
 @pytest.fixture
@@ -63,7 +63,7 @@ def test_nothing_but_the_dossier_and_what_vouches_for_it_is_needed(run, tmp_path
 
 @pytest.mark.slow
 def test_a_run_in_chinese_keeps_its_chinese_page(tmp_path):
-    run = file_run(result(), tmp_path, MAKING, keep_trace=False, language="zh").folder
+    run = write_run_folder(result(), tmp_path, MAKING, keep_trace=False, language="zh").folder
     before = (run / "report.html").read_bytes()
     assert b'lang="zh-Hans"' in before
     assert write_page_again(run, None, "member", None).name == "report.html"
@@ -74,7 +74,7 @@ def test_a_run_in_chinese_keeps_its_chinese_page(tmp_path):
 @pytest.mark.parametrize(("language", "expected"), [("zh", "zh-Hans"), ("en", "en"), ("fr", "en")])
 def test_a_scenario_chooses_the_language_of_its_page_where_there_is_one(tmp_path, language, expected):
     scenario = replace(result().scenario, language=language)
-    run = file_run(replace(result(), scenario=scenario), tmp_path, MAKING, keep_trace=False).folder
+    run = write_run_folder(replace(result(), scenario=scenario), tmp_path, MAKING, keep_trace=False).folder
     assert f'<html lang="{expected}">' in (run / "report.html").read_text(encoding="utf-8")
 
 
@@ -175,7 +175,7 @@ def test_a_bug_of_ours_is_not_blamed_on_the_file(run, monkeypatch):
     def broken(*_):
         raise InvariantViolation("planted")
 
-    monkeypatch.setattr(again, "page", broken)
+    monkeypatch.setattr(again, "render_run_page", broken)
     with pytest.raises(InvariantViolation):
         write_page_again(run, None, "member", None)
     vouched(run, (run / FILE).read_bytes(), code_sha256="0" * 64)  # another program wrote it

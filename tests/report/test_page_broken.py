@@ -10,9 +10,9 @@ from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.markdown import how_many_hold
-from ipchain.report.page.render import page
-from ipchain.report.summary import made_from, summarise
+from ipchain.report.markdown import describe_check_counts
+from ipchain.report.page.render import render_run_page
+from ipchain.report.summary import collect_run_inputs, summarise
 
 LIE = """\
 ipchain: 1
@@ -38,7 +38,7 @@ expect:
 @cache
 def played(more=""):
     result = run(scenario_of(LIE + more))
-    return result, summarise(result, made_from(result, b""), None)
+    return result, summarise(result, collect_run_inputs(result, b""), None)
 
 
 @pytest.mark.slow
@@ -49,8 +49,8 @@ def test_a_split_register_raises_the_alarm_although_nothing_promised_broke(more)
     dossier = collect_run_data(result, summary)
     told = {language: text_of(section_of(dossier, "verdict", language)) for language in ("en", "zh")}
 
-    assert b'<body class="alarm">' in page(dossier, "en")
-    without_answer = page(replace(dossier, answer=None), "en").decode()
+    assert b'<body class="alarm">' in render_run_page(dossier, "en")
+    without_answer = render_run_page(replace(dossier, answer=None), "en").decode()
     assert re.findall(r'class="sentence">([^<]*)', without_answer) == [wording("verdict.holds-but")]
     assert wording("verdict.first-at-office", time="0:10.659", offices="Pacifica, Rivana") in told["en"]
     assert "does not protect against lies" in told["en"]
@@ -64,4 +64,4 @@ def test_the_terminal_names_what_broke():
     _, summary = played()
     held = wording("terminal.expectations-hold", count=1, total=1)
     broke = wording("terminal.broke", checks="same-ledger")
-    assert how_many_hold(summary).startswith(f"{held}; {broke}")
+    assert describe_check_counts(summary).startswith(f"{held}; {broke}")

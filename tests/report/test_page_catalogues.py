@@ -8,10 +8,10 @@ import pytest
 from markupsafe import Markup
 
 from ipchain.errors import InvariantViolation, UsageError
-from ipchain.report.page.glossary import terms_in
-from ipchain.report.page.words import Localizer, quoted
-from ipchain.sentences.catalogue import language_of, section
-from ipchain.sentences.glossary import glossary
+from ipchain.report.page.glossary import build_glossary
+from ipchain.report.page.words import Localizer, cite_english_title
+from ipchain.sentences.catalogue import load_section, parse_language
+from ipchain.sentences.glossary import load_glossary
 
 
 def test_a_missing_key_a_missing_fact_and_a_needless_fact_are_bugs_of_ours():
@@ -33,7 +33,7 @@ def test_a_fact_that_looks_like_a_place_to_fill_in_stays_as_it_is():
 
 
 def test_a_fact_that_is_markup_of_ours_makes_the_sentence_markup_and_everything_else_text():
-    said = Localizer("en").say("page.tab", verdict=quoted("<b> & \u202eco"), title="<i>x</i>")
+    said = Localizer("en").say("page.tab", verdict=cite_english_title("<b> & \u202eco"), title="<i>x</i>")
     assert isinstance(said, Markup)
     assert said == '<cite lang="en">&lt;b&gt; &amp; \\u202eco</cite>: &lt;i&gt;x&lt;/i&gt;'
     assert not isinstance(Localizer("en").say("page.tab", verdict="<b>", title="x"), Markup)
@@ -42,7 +42,7 @@ def test_a_fact_that_is_markup_of_ours_makes_the_sentence_markup_and_everything_
 @pytest.mark.parametrize("wrong", ["", "EN", "fr", "zh-Hans", "en "])
 def test_an_unknown_language_is_refused_with_the_known_ones(wrong):
     with pytest.raises(UsageError, match=r"languages: en \(English\), zh \(中文\)"):
-        language_of(wrong)
+        parse_language(wrong)
 
 
 @pytest.mark.parametrize(
@@ -74,18 +74,18 @@ def test_numbers_shares_dates_and_lists_are_written_as_the_language_writes_them(
 
 
 def test_the_chinese_glossary_has_a_row_for_every_row_of_the_english_one():
-    assert list(section("zh", "terms")) == list(section("en", "terms"))
-    for row in glossary("zh"):
+    assert list(load_section("zh", "terms")) == list(load_section("en", "terms"))
+    for row in load_glossary("zh"):
         assert re.search(r"[\u4e00-\u9fff]", row.meaning)
 
 
 def test_the_glossary_of_a_page_holds_the_words_on_it_and_no_others():
-    english = [row[0] for row in terms_in("The ledgers of this consortium; nobody was unpatented.", "en").rows]
+    english = [row[0] for row in build_glossary("The ledgers of this consortium; nobody was unpatented.", "en").rows]
     assert english == ["consortium", "ledger"]
-    assert [row[0] for row in terms_in("商标转让", "zh").rows] == ["转让", "商标"]
+    assert [row[0] for row in build_glossary("商标转让", "zh").rows] == ["转让", "商标"]
 
 
 def test_a_false_friend_shows_every_meaning_with_its_area():
-    ((term, *meanings),) = terms_in("block", "en").rows
+    ((term, *meanings),) = build_glossary("block", "en").rows
     assert term == "block"
     assert [area.text for area, *_ in meanings] == ["ledger", "governance", "network"]

@@ -13,7 +13,7 @@ from page_reader import Reading, opened_browser, scenario_of
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import RunData, collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.sentences.visible_text import escape_controls
 
 SCENARIO = """\
@@ -194,7 +194,7 @@ def attacked(written, *attacks):
 
 @pytest.mark.slow
 def test_every_field_that_a_writer_controls_reaches_the_page(written):
-    text = page(msgspec.json.decode(written, type=RunData), "en", "researcher").decode()
+    text = render_run_page(msgspec.json.decode(written, type=RunData), "en", "researcher").decode()
     assert [field for field in FIELDS if field not in text] == []
 
 
@@ -207,7 +207,7 @@ def test_sixty_attacks_are_tried():
 def test_no_name_is_too_long_for_a_phone(browser, tmp_path, written, language):
     """Sixty signs without a place to break: the page does not scroll sideways, whatever stands in its fields."""
     path = tmp_path / f"long.{language}.html"
-    path.write_bytes(page(attacked(written, "W" * 60), language, "researcher"))
+    path.write_bytes(render_run_page(attacked(written, "W" * 60), language, "researcher"))
     with Reading(browser, path, viewport={"width": 400, "height": 900}) as reading:
         reading.page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
         assert reading.page.evaluate(WIDER) == []
@@ -232,11 +232,11 @@ def look_at(browser, tmp_path, written, language, turns):
     file = tmp_path / "page.html"
     # As many harmless words as attacks, so that the same steps share a name: the page finds a step's rule by its name.
     harmless = [f"harmless words {place}" for place in range(len(turns[0]))]
-    file.write_bytes(page(attacked(written, *harmless), language, "researcher"))
+    file.write_bytes(render_run_page(attacked(written, *harmless), language, "researcher"))
     with Reading(browser, file) as reading:
         expected = reading.page.evaluate(COUNT)
         for attacks in turns:
-            file.write_bytes(page(attacked(written, *attacks), language, "researcher"))
+            file.write_bytes(render_run_page(attacked(written, *attacks), language, "researcher"))
             reading.page.goto(reading.address)
             found = reading.page.evaluate(COUNT)
             assert found == expected, (attacks[0], dict(found.items() ^ expected.items()))
@@ -248,7 +248,7 @@ def look_at(browser, tmp_path, written, language, turns):
 @pytest.mark.slow
 def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written):
     harmless, planted = tmp_path / "harmless.html", tmp_path / "planted.html"
-    content = page(attacked(written, "harmless words"), "en")
+    content = render_run_page(attacked(written, "harmless words"), "en")
     harmless.write_bytes(content)
     planted.write_bytes(content.replace(b"harmless words", b"<b onclick=x>harmless words</b>"))
     with Reading(browser, harmless) as one, Reading(browser, planted) as other:
@@ -261,5 +261,5 @@ def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written)
 @pytest.mark.slow
 def test_no_invisible_character_is_left_on_the_page(written):
     for attack in ATTACKS[-8:]:
-        text = page(attacked(written, attack), "zh", "researcher").decode().replace("\n", "")
+        text = render_run_page(attacked(written, attack), "zh", "researcher").decode().replace("\n", "")
         assert escape_controls(text) == text, attack

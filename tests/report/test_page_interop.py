@@ -9,14 +9,14 @@ from page_reader import TableRead, finding_of, section_of, tables_of
 from wording import pattern, wording
 
 from ipchain.experiment.runner import run
-from ipchain.interop.layers import LAYER_OF, Family
+from ipchain.interop.layers import LAYER_OF, ReasonFamily
 from ipchain.report.data.interop import DeadlineShown, InteropShown, StopShown, gather_interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page import interop
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import parse
 from ipchain.sentences.catalogue import LANGUAGES
-from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.sentences.reasons import REGISTER_REASONS
 
 TEXT = """\
 ipchain: 1
@@ -95,7 +95,7 @@ def test_a_run_that_hands_nothing_over_is_not_measured(dossier):
 def test_what_was_stopped_is_told_with_its_reason(dossier):
     assert {row[:2] for row in grid(dossier, "stops").rows} == {
         ("semantic", wording("interop.status-read-otherwise")),
-        ("legal", OF_REGISTERS["own-right"]),
+        ("legal", REGISTER_REASONS["own-right"]),
     }
     chinese = {row[1] for row in grid(dossier, "stops", "zh").rows}
     assert all(re.search("[\u4e00-\u9fff]", reason) for reason in chinese)
@@ -150,7 +150,7 @@ def test_copies_that_differ_are_told_with_the_offices_behind(dossier):
 
 
 def test_matrices_of_many_offices_are_cut_and_say_so(dossier, monkeypatch):
-    monkeypatch.setattr(interop, "MOST_OFFICES", 2)
+    monkeypatch.setattr(interop, "MAX_TABLE_OFFICES", 2)
     cut = grid(dossier, "loss")
     assert len(cut.rows) == 2
     assert "1 further offices are left out" in cut.after
@@ -169,7 +169,7 @@ def test_every_table_is_whole_in_every_language(dossier, language):
 def test_every_reason_that_can_stop_something_has_a_sentence(dossier, language):
     stops = tuple(
         StopShown(layer=layer.value, code=code, said=gather_reason(code), count=1)
-        for family in (Family.RIGHTS, Family.GOVERNANCE, Family.CERTIFICATE, Family.MEASURED)
+        for family in (ReasonFamily.RIGHTS, ReasonFamily.GOVERNANCE, ReasonFamily.CERTIFICATE, ReasonFamily.MEASURED)
         for code, layer in LAYER_OF[family].items()
     )
     rows = grid(dossier, "stops", language, stops=stops).rows
@@ -178,9 +178,9 @@ def test_every_reason_that_can_stop_something_has_a_sentence(dossier, language):
 
 
 def gather_reason(code):
-    from ipchain.report.data.interop import _reason
+    from ipchain.report.data.interop import _localize_reason
 
-    return _reason(code)
+    return _localize_reason(code)
 
 
 def test_the_scorecard_gets_its_three_figures(dossier):
@@ -202,5 +202,5 @@ def test_what_is_shown_is_filed_and_read_back(result):
 
 def test_a_dossier_without_the_section_has_a_page_without_it(dossier):
     earlier = msgspec.structs.replace(dossier, interop=None)
-    assert b'id="interop"' not in page(earlier, "en")
-    assert b'id="interop"' in page(dossier, "en")
+    assert b'id="interop"' not in render_run_page(earlier, "en")
+    assert b'id="interop"' in render_run_page(dossier, "en")

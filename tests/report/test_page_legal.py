@@ -14,15 +14,15 @@ from wording import pattern, wording
 from ipchain.experiment.runner import run
 from ipchain.report.data.legal import EffectRow, GroundShown
 from ipchain.report.data.run import RunData, collect_run_data
-from ipchain.report.data.story import reason_said
+from ipchain.report.data.story import localize_reason
 from ipchain.report.page import legal
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
-from ipchain.rights.legal_effect import Dealing, Route, effect_of
+from ipchain.rights.legal_effect import Dealing, Route, find_legal_effect
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.data.offices import known_codes, load_profile
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.loader import load
-from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.sentences.reasons import REGISTER_REASONS
 
 BOTH = ("en", "zh")
 LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")
@@ -41,7 +41,7 @@ def told(name, language):
 
 @cache
 def section(name, language):
-    raw = page(dossier(name), language).decode()
+    raw = render_run_page(dossier(name), language).decode()
     found = re.search(r'id="legal".*?</section>', raw, re.DOTALL)
     assert found
     return found[0]
@@ -91,7 +91,7 @@ class TestTheOtherTables:
         assert found.before == wording("legal.whole-deals", whole=2, of=3, share="66.7\xa0%")
         steps = texts(found.row_elements[0][-1], "span")
         assert (found.rows[0][1], len(steps)) == ("half-done", 5)
-        assert f"sale-at-ru: refused. {OF_REGISTERS['frozen']}" in steps
+        assert f"sale-at-ru: refused. {REGISTER_REASONS['frozen']}" in steps
 
     @pytest.mark.slow
     def test_claims_of_priority_have_their_margin_in_days(self):
@@ -137,13 +137,13 @@ def test_the_chinese_section_has_no_english_sentence_but_names_and_the_writers_o
 @pytest.mark.parametrize("language", BOTH)
 def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
     made, rows = dossier("licence-record-matrix"), []
-    for code in known_codes():
+    for code in list_offices_with_file():
         for verb in ("assign", "license"):
             for kind in (Kind.TRADE_MARK, Kind.PATENT):
                 for refusal in ("", "frozen", "licence-not-recordable"):
                     for route in Route:
                         dealing = Dealing(verb, kind, DAY, None if refusal else DAY, refusal)
-                        found = effect_of(dealing, load_profile(code).legal, route, DAY)
+                        found = find_legal_effect(dealing, load_profile(code).legal, route, DAY)
                         row = EffectRow(
                             office=code,
                             route=route.value,
@@ -154,7 +154,7 @@ def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
                             held_us=None,
                             reason=found.reason,
                             facts=found.facts,
-                            refusal=reason_said(dict(found.facts).get("refusal", "")),
+                            refusal=localize_reason(dict(found.facts).get("refusal", "")),
                             grounds=tuple(
                                 GroundShown(
                                     leaf=one.leaf,
@@ -202,6 +202,6 @@ def test_a_long_table_is_cut_and_says_how_much_is_missing():
     made = dossier("opposition-mix")
     many = replace(made.legal, lives=made.legal.lives * 20)
     grid = TableRead(section_of(replace(made, legal=many), "legal"), "legal-settled")
-    missing = len(many.lives) - legal.MOST_ROWS
-    assert len(grid.rows) == legal.MOST_ROWS
+    missing = len(many.lives) - legal.MAX_TABLE_ROWS
+    assert len(grid.rows) == legal.MAX_TABLE_ROWS
     assert f"{missing} more are not shown here" in grid.after

@@ -14,10 +14,10 @@ from wording import pattern, wording
 
 from ipchain.report.data import messages
 from ipchain.report.data.run import RunData, collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import SECTIONS, SECTIONS_FOR
-from ipchain.sentences.reasons import OF_REGISTERS
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.reasons import REGISTER_REASONS
+from ipchain.sentences.visible_text import encode_json_file
 
 VOID = {
     "meta",
@@ -143,9 +143,9 @@ def test_the_longest_page_is_smaller_than_a_megabyte(name, language):
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_same_run_makes_the_same_bytes_also_by_way_of_its_file(language):
     made = collect_run_data(result())
-    again = msgspec.json.decode(as_json(made), type=RunData)
-    assert page(made, language) == page(again, language)
-    assert as_json(again) == as_json(made)
+    again = msgspec.json.decode(encode_json_file(made), type=RunData)
+    assert render_run_page(made, language) == render_run_page(again, language)
+    assert encode_json_file(again) == encode_json_file(made)
 
 
 def test_the_policy_names_the_hashes_of_the_one_style_and_the_one_script():
@@ -190,7 +190,7 @@ def test_every_page_says_that_it_is_simulated_and_sends_nothing():
     ],
 )
 def test_without_a_stored_answer_the_verdict_and_the_first_thing_that_went_wrong_stand_first(name, word, first):
-    text = page(msgspec.structs.replace(dossier(name), answer=None), "en").decode()
+    text = render_run_page(msgspec.structs.replace(dossier(name), answer=None), "en").decode()
     section = text.partition('<section id="verdict"')[2].partition("</section>")[0]
     assert f'<span class="sentence">{word}</span>' in text
     assert first in section
@@ -211,7 +211,7 @@ def test_a_refused_attempt_stands_in_its_place_in_the_life_of_the_right():
     texts = [re.sub(r"<[^>]+>|\s+", " ", row) for _, row in rows]
     (refused,) = [number for number, (tone, _) in enumerate(rows) if tone == "stop"]
     assert "Attempt: " + wording("rights.did-assign", party="Aurora Foods", to="Carpathia Brands") in texts[refused]
-    assert OF_REGISTERS["not-owner"] in texts[refused]
+    assert REGISTER_REASONS["not-owner"] in texts[refused]
     assert "to Borealis Trading" in texts[refused - 1]
     assert "Licensed exclusively" in texts[refused + 1]
 
@@ -230,7 +230,9 @@ def test_a_long_story_is_thinned_with_a_note_and_the_name_of_the_data():
     steps = tuple(
         msgspec.structs.replace(step, id=f"{step.id}-{turn}") for turn in range(60) for step in long.story.steps
     )
-    text = page(msgspec.structs.replace(long, story=msgspec.structs.replace(long.story, steps=steps)), "en").decode()
+    text = render_run_page(
+        msgspec.structs.replace(long, story=msgspec.structs.replace(long.story, steps=steps)), "en"
+    ).decode()
     assert text.count('<tr class="request">') == 240
     assert wording("page.more-left-out", count=181, file="data/events.jsonl") in text
 
@@ -238,7 +240,7 @@ def test_a_long_story_is_thinned_with_a_note_and_the_name_of_the_data():
 def test_the_window_of_messages_has_a_length_also_for_what_failed_at_the_very_end():
     moments = list(range(0, 300_000, 100))
     for start in (None, 0, 150_000, 299_999, 300_000):
-        first, last = messages._first(moments, [5_000] * len(moments), 0, 300_000, start)
+        first, last = messages._choose_first_window(moments, [5_000] * len(moments), 0, 300_000, start)
         assert 0 <= first < last <= 300_000, start
 
 
@@ -253,5 +255,5 @@ def test_what_a_message_costs_beside_its_way_is_told_where_the_scenario_gives_it
         ),
     )
 
-    assert told in page(costed, language, "engineer").decode()
+    assert told in render_run_page(costed, language, "engineer").decode()
     assert told not in html("holding", language, "engineer").decode()

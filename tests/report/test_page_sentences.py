@@ -13,17 +13,17 @@ from ipchain.experiment.advice.advice import Reason
 from ipchain.experiment.runner import Ended
 from ipchain.experiment.transports import Transport
 from ipchain.governance.constitution import KINDS
-from ipchain.governance.fit import Test as FitTest
+from ipchain.governance.fit import FollowingTest as FitTest
 from ipchain.governance.tally import CHOICES
-from ipchain.interop.layers import LAYER_OF, Family, Layer
-from ipchain.metrics.deadlines import Sort
+from ipchain.interop.layers import LAYER_OF, Layer, ReasonFamily
+from ipchain.metrics.deadlines import ClaimKind
 from ipchain.metrics.deals import Ending
-from ipchain.metrics.packets import PARTS
+from ipchain.metrics.packets import JOURNEY_STAGES
 from ipchain.report.data import subjects
-from ipchain.report.data.scorecard import Stream, Word
-from ipchain.report.data.story import reason_said
+from ipchain.report.data.scorecard import Rating, Stream
+from ipchain.report.data.story import localize_reason
 from ipchain.report.page import governance, legal, measured, scenes, story
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import CheckWord, VerdictWord
 from ipchain.report.timeline.conditions import CONDITIONS
@@ -33,13 +33,13 @@ from ipchain.rights.legal_effect import EFFECT_REASONS, Standing
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.data.standards import load_standards
-from ipchain.scenario.needs.model import PREFERRED, Remedy
-from ipchain.scenario.needs.rules import LEAD, OWN, USUAL, spelled_out
-from ipchain.scenario.needs.table import NEEDS, Budget, Counted, Tried, Voted
+from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, Remedy
+from ipchain.scenario.needs.rules import LEAD_OFFICE_RULE, OWN_RULE, USUAL_RULES, parse_rule_name
+from ipchain.scenario.needs.table import NEEDS, BudgetNeed, NeedTrial, PowerNeed, VotingNeed
 from ipchain.scenario.sections.faults import KeyEvent
 from ipchain.scenario.sections.metric_words import METRICS
-from ipchain.scenario.sections.steps import OUTCOMES
-from ipchain.sentences.catalogue import catalogue
+from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
+from ipchain.sentences.catalogue import load_catalogue
 from ipchain.sentences.sentence import PLACEHOLDER
 
 REPORT = Path(ipchain.report.__file__).parent
@@ -48,7 +48,7 @@ NOT_OF_THE_PAGE += ("messages.", "reasons.", "vote-reasons.", "unread.", "reques
 NOT_OF_THE_PAGE += ("guarantees.", "breaches.", "behaviours.", "models.", "law.", "law-changes.", "left-out.")
 NOT_OF_THE_PAGE += ("workbench", "rows.", "short.", "settings.", "timeline.", "measures.")
 NOT_OF_THE_PAGE += ("verification.", "ask.", "but-for.", "what-changed.", "asking.", "rerun.")
-PAGE_KEYS = {key for key in catalogue("en") if not key.startswith(NOT_OF_THE_PAGE)}
+PAGE_KEYS = {key for key in load_catalogue("en") if not key.startswith(NOT_OF_THE_PAGE)}
 SECTIONS_OF_WORDS = {key.partition(".")[0] for key in PAGE_KEYS}
 KEY = re.compile(rf"({'|'.join(sorted(SECTIONS_OF_WORDS))})\.[a-z0-9_-]*[a-z0-9]")
 QUOTED = re.compile(r"""["']([a-z-]+\.[a-z0-9_-]+)["']""")
@@ -59,7 +59,12 @@ def values(members):
 
 
 LABELS = load_standards().table
-STOPS = [code for family in (Family.CERTIFICATE, Family.MEASURED) for code in LAYER_OF[family] if not reason_said(code)]
+STOPS = [
+    code
+    for family in (ReasonFamily.CERTIFICATE, ReasonFamily.MEASURED)
+    for code in LAYER_OF[family]
+    if not localize_reason(code)
+]
 LEAVES = (
     *("licence.effect", "licence.effect_by_kind", "transfer.effect", "transfer.effect_by_kind"),
     *("transfer.record_within", "madrid.ib_licence_effect", "madrid.ib_licence_opt_out", "madrid.refusal_months"),
@@ -67,42 +72,42 @@ LEAVES = (
     "rank.unrecordable_binds",
 )
 
-NAMED_RULES = [name for name in (*USUAL, "unanimity", LEAD, OWN) if not spelled_out(name)]
+NAMED_RULES = [name for name in (*USUAL_RULES, "unanimity", LEAD_OFFICE_RULE, OWN_RULE) if not parse_rule_name(name)]
 
 CLOSED_LISTS = {
     "legal.{}": [
         *EFFECT_REASONS,
         *values([*Effect, *Confidence, *OppositionMode, *OptOut]),
         *get_args(Ending),
-        *(key for key, _ in legal.ANSWERS.values()),
-        *map(legal.leaf_key, LEAVES),
+        *(key for key, _ in legal.EFFECT_STYLES.values()),
+        *map(legal.build_leaf_key, LEAVES),
         "no-class",
     ],
     "legal.{}-effect": ["ended", "contested"],
     "legal.while-{}": ["pending", "protected"],
     "status.{}": [state.value for state in State if state is not State.NONE],
     "status.kind-{}": values(Kind),
-    "story.{}": [*story.OUTCOME_TONES, *story.ANSWERS.values(), "ballot-refused", "acts-other"],
+    "story.{}": [*story.OUTCOME_TONES, *story.OFFICE_ANSWER_KEYS.values(), "ballot-refused", "acts-other"],
     "rights.{}": ["years", "months", "days", "did-other"],
-    "governance.{}": [*governance.MODELS, *KINDS, *CHOICES, "adopted", "rejected", "lapsed"],
-    "governance.name-{}": governance.MODELS,
+    "governance.{}": [*governance.BUILT_IN_GOVERNANCE_MODELS, *KINDS, *CHOICES, "adopted", "rejected", "lapsed"],
+    "governance.name-{}": governance.BUILT_IN_GOVERNANCE_MODELS,
     "governance.chamber-{}": ["offices", "weights", "lead", "chair"],
     "governance.quota-{}": ["of-all", "of-cast", "more-of-all", "more-of-cast"],
     "must-hold.{}": [*get_args(CheckWord), *get_args(Stream)],
-    "scorecard.{}": [*get_args(Word), *get_args(Stream)],
-    "interop.{}": [*values([*Layer, *Sort, *Confidence]), *STOPS],
+    "scorecard.{}": [*get_args(Rating), *get_args(Stream)],
+    "interop.{}": [*values([*Layer, *ClaimKind, *Confidence]), *STOPS],
     "interop.{}-means": values(Layer),
     "interop.word-{}": [word.value.lower() for word in LABELS.words],
     "interop.meaning-{}": [label.meaning.value for label in LABELS.labels.values()],
     "measured.{}": [*METRICS, *measured.STATS],
-    "ledgers.{}": [part.replace(" ", "-") for part in PARTS],
+    "ledgers.{}": [part.replace(" ", "-") for part in JOURNEY_STAGES],
     "follows.{}": get_args(FitTest),
     "verdict.{}": [*get_args(VerdictWord), *(set(get_args(Ended)) - {"completed"})],
     "page.live-{}": set(get_args(Transport)) - {"simulated"},
     "picture.{}": [
         *CONDITIONS,
-        *subjects.WHY_NOT.values(),
-        *(key for *_, key in scenes.CODES.values() if "." not in key),
+        *subjects.NO_EFFECT_SENTENCES.values(),
+        *(key for *_, key in scenes.LOOKS_BY_CODE.values() if "." not in key),
     ],
     "picture.binds-{}": get_args(Standing),
     "picture.is-{}": ["yes", "no", "until", "not-yet", "if-renewed", "unknown"],
@@ -116,10 +121,10 @@ CLOSED_LISTS = {
     "advice.need-{}": NEEDS,
     "advice.without-{}": NEEDS,
     "advice.figure-{}": [
-        *(name for name, need in NEEDS.items() if isinstance(need, Tried | Budget | Counted | Voted)),
+        *(name for name, need in NEEDS.items() if isinstance(need, NeedTrial | BudgetNeed | PowerNeed | VotingNeed)),
         "price",
     ],
-    "advice.name-{}": [*PREFERRED, *NAMED_RULES, "hub-linked"],
+    "advice.name-{}": [*MODELS_BY_PREFERENCE, *NAMED_RULES, "hub-linked"],
     "advice.keep-{}": ["hub", "hub-linked", "ledger", "linked"],
     "advice.decide-{}": NAMED_RULES,
     "advice.reason-{}": set(get_args(Reason)) - {"", "misses"},
@@ -187,9 +192,9 @@ def spelt_keys():
 
 def test_every_member_of_each_closed_list_has_a_sentence():
     assert set() == MEMBERS - PAGE_KEYS
-    assert {outcome for outcomes in OUTCOMES.values() for outcome in outcomes} <= set(story.OUTCOME_TONES)
+    assert {outcome for outcomes in OUTCOMES_BY_VERB.values() for outcome in outcomes} <= set(story.OUTCOME_TONES)
     assert set(legal.ENDING_TONES) == set(get_args(Ending))
-    assert set(scenes.CONDITIONS) == set(CONDITIONS)
+    assert set(scenes.CONDITION_STYLES) == set(CONDITIONS)
 
 
 @pytest.mark.slow
@@ -203,8 +208,8 @@ def test_every_key_is_asked_for_by_a_test_page_or_a_closed_list_or_the_code(monk
     asked, say = set(), Localizer.say
     monkeypatch.setattr(Localizer, "say", lambda words, key, **facts: asked.add(key) or say(words, key, **facts))
     for name in ("holding", "failing"):
-        page(dossier(name), "en", "researcher")
-    of_verbs = {form.format(verb) for form in OF_VERBS for verb in (*ACTS, *OUTCOMES)}
+        render_run_page(dossier(name), "en", "researcher")
+    of_verbs = {form.format(verb) for form in OF_VERBS for verb in (*ACTS, *OUTCOMES_BY_VERB)}
     assert PAGE_KEYS - asked - MEMBERS - of_verbs - spelt_keys() == set()
 
 
@@ -219,7 +224,7 @@ def test_every_chinese_sentence_is_chinese():
     )
     latin = {
         key: said
-        for key, said in catalogue("zh").items()
+        for key, said in load_catalogue("zh").items()
         if key in PAGE_KEYS and not re.search(r"[\u4e00-\u9fff]", said)
     }
     assert {key: said for key, said in latin.items() if not same_everywhere.fullmatch(PLACEHOLDER.sub("", said))} == {}

@@ -9,7 +9,7 @@ from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load
 
 CONTESTED = {"en": "with a stolen key", "zh": "以被盗密钥签署"}
@@ -45,7 +45,7 @@ class TestTheForgedSale:
 
     @pytest.mark.slow
     def test_free_text_of_the_order_is_announced_as_its_grounds(self, language):
-        assert GROUNDS[language] in re.sub(r"<[^>]+>", "", page(dossier("stolen-key"), language).decode())
+        assert GROUNDS[language] in re.sub(r"<[^>]+>", "", render_run_page(dossier("stolen-key"), language).decode())
 
 
 @pytest.mark.slow

@@ -18,18 +18,19 @@ import ipchain
 from ipchain.api.result import reading_of
 from ipchain.experiment.runner import run
 from ipchain.report.charts import office_map
-from ipchain.report.charts.time_line import Axis
+from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.ledgers import collect_ledgers_data
-from ipchain.report.data.picture import MOST_SCENES, Place
+from ipchain.report.data.moments import MAX_SCENES
+from ipchain.report.data.picture import Place
 from ipchain.report.data.run import FILE, RunData, collect_run_data
-from ipchain.report.data.stored import completed
+from ipchain.report.data.stored import backfill_run_data
 from ipchain.report.page import frame, picture
-from ipchain.report.page.alone import picture_alone
-from ipchain.report.page.render import page
-from ipchain.report.page.scenes import Scenes, Told
+from ipchain.report.page.alone import render_standalone_picture
+from ipchain.report.page.render import render_run_page
+from ipchain.report.page.scenes import PictureSource, Scenes
 from ipchain.report.result_folder import ResultFolder
-from ipchain.report.run_files import file_run
-from ipchain.scenario.data.offices import INVENTED_CODES, known_codes
+from ipchain.report.run_files import write_run_folder
+from ipchain.scenario.data.offices import INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.loader import load
 
 HEAD = "ipchain: 1\ntitle: A picture\nparties:\n  aurora: {name: Aurora, home: EM}\n"
@@ -41,7 +42,7 @@ def played(text, *overrides):
 
 
 def view(data, language="en"):
-    return picture.drawing(Scenes(Told(data.picture, data.head, data.story, data.answer), language))
+    return picture.build_drawing(Scenes(PictureSource(data.picture, data.head, data.story, data.answer), language))
 
 
 def styles(row):
@@ -104,7 +105,7 @@ def test_a_run_whose_calendar_jumps_is_drawn_on_the_calendar():
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_an_unverified_rule_is_marked_in_the_answer_at_the_bar_and_in_the_cell_that_it_decides(language):
     data = played("licence-record-matrix", "law=2026-12")
-    text = page(data, language).decode()
+    text = render_run_page(data, language).decode()
     assert 'class="doubt"' in text.partition('class="answer"')[2].partition("</p>")[0]
     assert [row.name for row in view(data).bars.rows if row.is_unverified] == ["USPTO"]
     table = text.partition('id="legal-act-1-caption"')[2].partition("</table>")[0]
@@ -118,7 +119,7 @@ def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_th
   - oppose: {right: chair, at_office: AU, by: rival, grounds: Not new}
 """
     text = f"{HEAD}  rival: {{name: Rival, home: EM}}\noffices: [EM, AU]\nduration: 20 s\nsteps:\n{steps}"
-    shown = page(played(text), "en").decode()
+    shown = render_run_page(played(text), "en").decode()
     for section in ("picture", "story", "rights"):
         body = shown.partition(f'<section id="{section}"')[2].partition("</section>")[0]
         assert re.search(r'refused[^<]*(</span>)? <span class="doubt">', body), section
@@ -130,11 +131,11 @@ def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the
     assert {words_at(shown, shown.opening)[office] for office in ("QM", "QN", "QP", "QR")} == {"ledger 1", "ledger 2"}
     assert "absent" in shown.stills[shown.opening].lines
     assert any(data.picture.lacks.values())
-    text = page(data, "en").decode()
+    text = render_run_page(data, "en").decode()
     assert '<body class="alarm">' in text
     assert wording("verdict.split") in text.partition('<section id="story"')[2]
     assert "<title>\N{MULTIPLICATION X} " in text
-    assert '<body class="alarm">' not in page(dossier("holding"), "en").decode()
+    assert '<body class="alarm">' not in render_run_page(dossier("holding"), "en").decode()
 
 
 @pytest.mark.parametrize(
@@ -157,12 +158,12 @@ def test_a_fault_shows_on_the_lines_and_offices_that_it_hits_and_no_longer(fault
 @pytest.mark.slow
 def test_a_folder_without_a_picture_gets_the_same_one_from_its_events(tmp_path):
     result = run(scenario_of(LIE))
-    folder = file_run(result, tmp_path, MAKING, keep_trace=True).folder
+    folder = write_run_folder(result, tmp_path, MAKING, keep_trace=True).folder
     data = ResultFolder(folder).json(FILE, RunData)
-    assert completed(replace(data, picture=None), folder).picture == data.picture is not None
+    assert backfill_run_data(replace(data, picture=None), folder).picture == data.picture is not None
     (folder / "data/events.jsonl").unlink()
-    assert completed(replace(data, picture=None), folder).picture is None
-    assert b'id="picture"' not in page(replace(data, picture=None), "en")
+    assert backfill_run_data(replace(data, picture=None), folder).picture is None
+    assert b'id="picture"' not in render_run_page(replace(data, picture=None), "en")
 
 
 @pytest.mark.slow
@@ -170,13 +171,13 @@ def test_compiled_templates_are_kept_and_a_damaged_one_is_compiled_again(tmp_pat
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     data, pages = played(LIE), []
     for _ in range(2):
-        frame._environment.cache_clear()
-        pages.append(page(data, "en"))
+        frame._get_environment.cache_clear()
+        pages.append(render_run_page(data, "en"))
         kept = list(tmp_path.rglob("*.cache"))
         assert len(kept) >= 3
         for file in kept:
             file.write_bytes(file.read_bytes()[:30])
-    frame._environment.cache_clear()
+    frame._get_environment.cache_clear()
     assert pages[0] == pages[1]
 
 
@@ -195,7 +196,7 @@ def test_of_many_steps_the_refused_one_and_the_end_keep_their_scenes():
         f"{HEAD}offices: [EM, RU]\nduration: 20 s\nsteps:\n{steps}  - renew: {{right: r3000, at_office: RU}}\n"
     )
     scenes = data.picture.scenes
-    assert (len(scenes), data.picture.left_out) == (MOST_SCENES, 302 - MOST_SCENES)
+    assert (len(scenes), data.picture.left_out) == (MAX_SCENES, 302 - MAX_SCENES)
     assert "refused" in {data.story.steps[scene.index].outcome for scene in scenes if scene.kind == "step"}
     assert scenes[-1].kind == "end"
     sheet = data.first_sheet
@@ -205,14 +206,14 @@ def test_of_many_steps_the_refused_one_and_the_end_keep_their_scenes():
 
 def test_all_offices_that_there_can_be_stand_apart_and_inside_the_map():
     invented = "".join(f"  {code}: {{name: Invented {code}, near: EM}}\n" for code in sorted(INVENTED_CODES))
-    offices = "".join(f"  {code}: {{}}\n" for code in known_codes()) + invented
+    offices = "".join(f"  {code}: {{}}\n" for code in list_offices_with_file()) + invented
     places = [
         Place(one.code, one.latitude_udeg, one.longitude_udeg)
         for one in scenario_of(f"{HEAD}offices:\n{offices}").offices
     ]
     nowhere = [Place(place.office, 0, 0) for place in places]
     for some in (places, nowhere, nowhere[:2]):
-        layout = office_map.layout(tuple(some))
+        layout = office_map.lay_out_map(tuple(some))
         points = layout.points.values()
         assert min(dist(*pair) for pair in combinations(points, 2)) > 26
         assert all(16 < x < office_map.WIDTH - 16 and 16 < y < layout.height - 16 for x, y in points)
@@ -228,13 +229,16 @@ def test_beyond_forty_offices_each_stays_at_its_place_and_equal_bars_are_shared(
     shown = view(replace(data, picture=many))
     assert (shown.size, len(shown.offices), len(shown.bars.rows)) == ("many", 115, 3)
     assert shown.bars.rows[0].name == "IP Australia"
-    assert len(picture.drawn(Told(many, data.head, data.story, data.answer), "en", with_land=False)) < 30_000
+    assert (
+        len(picture.render_picture(PictureSource(many, data.head, data.story, data.answer), "en", with_land=False))
+        < 30_000
+    )
 
 
 @pytest.mark.parametrize("last", [date(2026, 3, 2), date(2026, 3, 20), date(2027, 2, 1), date(9999, 12, 31)])
 def test_the_calendar_names_its_days_in_order_and_moments_of_one_day_stand_apart(last):
     first = date(2026, 3, 2)
-    axis = Axis([(first, 0), (first, 5), (last, 5), (last, 9)], is_calendar=True)
+    axis = TimelineAxis([(first, 0), (first, 5), (last, 5), (last, 9)], is_calendar=True)
     assert [day for _, day in sorted(axis.days())] == sorted({first, last})
     assert all(other - one > 1 for one, other in pairwise(axis.xs))
     assert (axis.xs[0], axis.xs[-1], len(axis.waits)) == (0, 100, int(last != first))
@@ -242,7 +246,7 @@ def test_the_calendar_names_its_days_in_order_and_moments_of_one_day_stand_apart
 
 def test_two_close_days_are_drawn_wider_than_half_a_year():
     days = [date(2026, 1, 15), date(2026, 7, 13), date(2026, 7, 16), date(2027, 1, 16)]
-    axis = Axis([(day, 0) for day in days], is_calendar=True)
+    axis = TimelineAxis([(day, 0) for day in days], is_calendar=True)
     assert axis.xs[2] - axis.xs[1] > axis.xs[1] - axis.xs[0]
     assert axis.waits == [tuple(axis.xs[:2]), tuple(axis.xs[2:])]
 
@@ -331,7 +335,7 @@ def test_the_offices_of_one_ledger_share_a_bar_and_a_title_that_moves_has_its_ow
     result = ipchain.run("stolen-signers")
     summary, facts = reading_of(result)
     data = collect_ledgers_data(facts, summary, "en")
-    shown = picture.drawing(Scenes(Told(data.picture, data.named, data.story, summary.answer), "en"))
+    shown = picture.build_drawing(Scenes(PictureSource(data.picture, data.named, data.story, summary.answer), "en"))
     assert styles(shown.bars.rows[0]) == ["on", "wait", "on"]
     assert [row.name for row in shown.bars.rows[-2:]] == [
         wording("picture.on-ledger", name=one) for one in ("west", "east")
@@ -342,11 +346,11 @@ def test_the_offices_of_one_ledger_share_a_bar_and_a_title_that_moves_has_its_ow
 @pytest.mark.slow
 def test_the_picture_alone_is_that_of_the_report_without_its_land():
     result = ipchain.run("stolen-key")
-    for language, alone in picture_alone(*reading_of(result)).items():
+    for language, alone in render_standalone_picture(*reading_of(result)).items():
         assert alone.partition("</section>")[0].strip() in result.report(language).html
         assert len(alone) < 12_000
         assert "<defs>" not in alone
-    assert picture_alone(*reading_of(result), question=1) != picture_alone(*reading_of(result))
+    assert render_standalone_picture(*reading_of(result), question=1) != render_standalone_picture(*reading_of(result))
 
 
 # ---- the story as rows
@@ -363,6 +367,6 @@ def test_the_first_sheet_shows_the_rows_that_concern_the_question_and_folds_the_
 
 def test_data_of_an_earlier_release_without_rows_still_gets_its_picture():
     data = dossier("holding")
-    text = page(replace(data, first_sheet=None, picture=replace(data.picture, asking=None)), "en").decode()
+    text = render_run_page(replace(data, first_sheet=None, picture=replace(data.picture, asking=None)), "en").decode()
     assert (text.count('class="bar-row'), text.count("data-row=")) == (4, 0)
     assert data.answer.expected.en in text

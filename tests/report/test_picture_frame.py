@@ -5,7 +5,7 @@ from page_reader import Reading, opened_browser
 
 import ipchain
 from ipchain.api.result import reading_of
-from ipchain.report.page.alone import picture_alone, picture_frame
+from ipchain.report.page.alone import render_picture_frame, render_standalone_picture
 
 pytestmark = pytest.mark.slow
 
@@ -27,13 +27,16 @@ SALE = "  - {id: sale, at: 20 s, assign: {right: nova, at_office: EM, from: ann,
 
 @pytest.fixture(scope="module")
 def pictures():
-    return [picture_alone(*reading_of(ipchain.run(ipchain.load_text(text))))["en"] for text in (STORY, STORY + SALE)]
+    return [
+        render_standalone_picture(*reading_of(ipchain.run(ipchain.load_text(text))))["en"]
+        for text in (STORY, STORY + SALE)
+    ]
 
 
 @pytest.fixture(scope="module")
 def page(tmp_path_factory):
     folder = tmp_path_factory.mktemp("frame")
-    (folder / "picture.html").write_text(picture_frame(), encoding="utf-8")
+    (folder / "picture.html").write_text(render_picture_frame(), encoding="utf-8")
     (folder / "host.html").write_text(HOST, encoding="utf-8")
     with opened_browser() as browser, Reading(browser, folder / "host.html") as reading:
         yield reading.page

@@ -6,11 +6,11 @@ from wording import wording
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.runner import run
 from ipchain.report import run_files as contents
-from ipchain.report.run_files import file_run
+from ipchain.report.run_files import write_run_folder
 
 
 def filed(played, runs, **how):
-    return file_run(played, runs, MAKING, **{"keep_trace": True, **how})
+    return write_run_folder(played, runs, MAKING, **{"keep_trace": True, **how})
 
 
 def summary_of(folder):
@@ -157,18 +157,18 @@ def test_no_name_leads_out_of_the_folder_of_runs(tmp_path, name):
 @pytest.mark.slow
 def test_two_commands_at_once_never_share_a_place(tmp_path, monkeypatch):
     """Planted: between looking for a place and taking it, somebody else files another run there."""
-    look = contents.place_for
+    look = contents.choose_folder
     looked = []
 
     def slow(runs, *wanted):
         place = look(runs, *wanted)
         looked.append(place.folder.name)
         if len(looked) == 1:
-            monkeypatch.setattr(contents, "place_for", look)
+            monkeypatch.setattr(contents, "choose_folder", look)
             filed(result(source=b"ipchain: 1\n"), runs)
         return place
 
-    monkeypatch.setattr(contents, "place_for", slow)
+    monkeypatch.setattr(contents, "choose_folder", slow)
     done = filed(result(), tmp_path)
     assert looked == ["story-7"]
     assert done.folder.name == "story-7-2"

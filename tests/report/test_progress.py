@@ -6,7 +6,7 @@ from wording import wording
 from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND
 from ipchain.report import progress
-from ipchain.sentences.moments import figure, format_run_time, wall
+from ipchain.sentences.moments import format_run_time, format_terminal_metric, format_wall_time
 
 
 def at(now_us):
@@ -18,7 +18,7 @@ def test_plain_lines_come_at_growing_intervals(monkeypatch):
     monkeypatch.setattr(progress.time, "monotonic_ns", lambda: gone[0])
     stream = io.StringIO()
     seen = []
-    with progress.plain_lines(stream, "running") as look:
+    with progress.show_run_lines(stream, "running") as look:
         for tenth in range(3_000):
             gone[0] = tenth * 100_000_000
             before = stream.tell()
@@ -30,7 +30,7 @@ def test_plain_lines_come_at_growing_intervals(monkeypatch):
 
 def test_a_short_run_prints_no_progress():
     stream = io.StringIO()
-    with progress.plain_lines(stream, "running") as look:
+    with progress.show_run_lines(stream, "running") as look:
         look(at(SECOND))
     assert stream.getvalue() == ""
 
@@ -39,7 +39,7 @@ def test_a_line_says_how_far_it_is(monkeypatch):
     gone = [0]
     monkeypatch.setattr(progress.time, "monotonic_ns", lambda: gone[0])
     stream = io.StringIO()
-    with progress.plain_lines(stream, "running") as look:
+    with progress.show_run_lines(stream, "running") as look:
         gone[0] = 1_500_000_000
         look(at(8 * MINUTE + 12 * SECOND))
     assert stream.getvalue() == "  running  8:12 of 10:00 simulated · 1.5 s · 412 entries final · 1 fault\n"
@@ -47,7 +47,7 @@ def test_a_line_says_how_far_it_is(monkeypatch):
 
 def test_a_line_says_how_much_time_is_left():
     stream = io.StringIO()
-    with progress.plain_lines(stream, "running", first_us=0) as look:
+    with progress.show_run_lines(stream, "running", first_us=0) as look:
         look(Progress(MINUTE, 5 * MINUTE, 0, 0, left_us=200 * SECOND))
     assert wording("terminal.progress-left", left="3 min") in stream.getvalue()
 
@@ -56,7 +56,7 @@ def test_a_line_says_that_the_computer_is_too_late(monkeypatch):
     gone = [0]
     monkeypatch.setattr(progress.time, "monotonic_ns", lambda: gone[0])
     stream = io.StringIO()
-    with progress.plain_lines(stream, "running") as look:
+    with progress.show_run_lines(stream, "running") as look:
         gone[0] = 1_500_000_000
         look(Progress(MINUTE, 5 * MINUTE, 0, 0, is_live=True, late_us=21 * SECOND))
     assert stream.getvalue().endswith("0 faults · " + wording("terminal.progress-late", late="21 s") + "\n")
@@ -66,7 +66,7 @@ def test_a_line_says_that_the_report_is_being_written(monkeypatch):
     gone = [0]
     monkeypatch.setattr(progress.time, "monotonic_ns", lambda: gone[0])
     stream = io.StringIO()
-    with progress.plain_lines(stream, "running") as look:
+    with progress.show_run_lines(stream, "running") as look:
         gone[0] = 1_500_000_000
         look(Progress(MINUTE, MINUTE, 0, 0, is_over=True))
     assert stream.getvalue() == "  running  writing the report · 1.5 s\n"
@@ -78,7 +78,7 @@ def test_a_bar_is_gone_afterwards():
             return True
 
     stream = Terminal()
-    with progress.bar(stream, "running") as look:
+    with progress.show_run_bar(stream, "running") as look:
         look(at(5 * MINUTE))
         look(at(10 * MINUTE))
     assert "10:00 of 10:00" in stream.getvalue()
@@ -96,7 +96,7 @@ def test_moments_are_minutes_and_seconds(moment, words):
     ("length", "words"), [(940_000, "0.9 s"), (42 * SECOND, "42 s"), (185 * SECOND, "3 min 5 s"), (0, "0.0 s")]
 )
 def test_real_time_is_as_exact_as_useful(length, words):
-    assert wall(length) == words
+    assert format_wall_time(length) == words
 
 
 @pytest.mark.parametrize(
@@ -113,4 +113,4 @@ def test_real_time_is_as_exact_as_useful(length, words):
     ],
 )
 def test_figures_carry_their_unit(value, unit, words):
-    assert figure(value, unit) == words
+    assert format_terminal_metric(value, unit) == words

@@ -11,7 +11,7 @@ from ipchain.errors import InvariantViolation
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import AuthorText, Bullets, Details, Heading, Lines, Paragraph, Span, Strong, Table
 from ipchain.report.document.html import Html
-from ipchain.report.document.markdown import as_markdown
+from ipchain.report.document.markdown import render_markdown
 from ipchain.report.document.terminal import Terminal
 from ipchain.sentences.localized import LocalizedText
 
@@ -63,7 +63,7 @@ def test_on_the_page_text_makes_no_element_and_no_attribute(language):
 
 def test_in_markdown_every_sign_of_the_syntax_is_escaped():
     escaped = r'\<b x="1"\>\*a\*\|\[b\](c)\&amp;\\x1b\[2J\\u202e'
-    assert as_markdown(in_markdown(TEXT)) == as_markdown(in_markdown("harmless")).replace("harmless", escaped)
+    assert render_markdown(in_markdown(TEXT)) == render_markdown(in_markdown("harmless")).replace("harmless", escaped)
 
 
 @pytest.mark.parametrize("colour", [False, True])
@@ -78,6 +78,6 @@ def test_columns_on_the_terminal_are_as_wide_as_their_visible_text():
 
 
 def test_a_block_that_a_format_cannot_draw_is_a_bug_and_is_not_left_out():
-    for draw in (printed, lambda block: as_markdown([block])):
+    for draw in (printed, lambda block: render_markdown([block])):
         with pytest.raises(InvariantViolation):
             draw(blocks.Facts([("name", "value")], "rows"))

@@ -12,7 +12,7 @@ from ipchain.names import SECOND
 from ipchain.report.data.governance import gather_governance
 from ipchain.report.data.power import gather_power
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.data.scorecard import Seen, Value, gather_scorecard
+from ipchain.report.data.scorecard import ScorecardInputs, Value, gather_scorecard
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import LANGUAGES
 
@@ -23,7 +23,9 @@ def result():
 
 
 def seen(result, **more):
-    return Seen(RunFacts(result), gather_power(RunFacts(result)), gather_governance(RunFacts(result)), **more)
+    return ScorecardInputs(
+        RunFacts(result), gather_power(RunFacts(result)), gather_governance(RunFacts(result)), **more
+    )
 
 
 def card(result, **more):

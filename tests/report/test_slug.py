@@ -2,7 +2,7 @@ import re
 
 import pytest
 
-from ipchain.report.folder_names import LONGEST, slug
+from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 
 ATTACKS = [
     "../../etc/passwd", "/etc/passwd", "C:\\Windows\\x", "\\\\server\\share", "~root", "a\0b", "CON", "nul", "COM1",
@@ -13,26 +13,26 @@ ATTACKS = [
 
 @pytest.mark.parametrize("name", ATTACKS)
 def test_a_slug_is_a_plain_name(name):
-    assert re.fullmatch(r"[a-z0-9][a-z0-9-]{0,63}", slug(name))
+    assert re.fullmatch(r"[a-z0-9][a-z0-9-]{0,63}", slugify(name))
 
 
 def test_a_plain_name_stays_as_it_is():
-    assert slug("register-six-offices") == "register-six-offices"
+    assert slugify("register-six-offices") == "register-six-offices"
 
 
 def test_devices_of_windows_get_a_mark():
-    assert slug("CON") != "con"
-    assert slug("con").startswith("con-")
+    assert slugify("CON") != "con"
+    assert slugify("con").startswith("con-")
 
 
 def test_names_in_other_scripts_do_not_meet():
-    assert slug("注册") != slug("转让")
+    assert slugify("注册") != slugify("转让")
 
 
 def test_a_long_name_is_cut_and_marked():
-    assert len(slug("a" * 65)) == LONGEST
-    assert slug("a" * 65) != slug("a" * 66)
+    assert len(slugify("a" * 65)) == MAX_NAME_LENGTH
+    assert slugify("a" * 65) != slugify("a" * 66)
 
 
 def test_the_limit_can_be_lower():
-    assert len(slug("a" * 65, 20)) == 20
+    assert len(slugify("a" * 65, 20)) == 20

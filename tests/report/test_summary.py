@@ -3,12 +3,12 @@ import json
 import pytest
 from results import EVERY_KIND, STORY, check, result, summary
 
-from ipchain.cli.schema import event_schema, summary_schema
+from ipchain.cli.schema import build_event_schema, build_summary_schema
 from ipchain.experiment.runner import run
-from ipchain.report.summary import made_from, summarise, together
+from ipchain.report.summary import collect_run_inputs, combine_summaries, summarise
 from ipchain.scenario.loader import parse
-from ipchain.sentences.models import NOBODY_LIED, model_caution
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.models import NO_BYZANTINE_OFFICE, describe_model_caution
+from ipchain.sentences.visible_text import encode_json_file
 
 jsonschema = pytest.importorskip("jsonschema")
 
@@ -20,25 +20,25 @@ def valid(document, schema):
 
 def whole(**changes):
     played = result(**changes)
-    return json.loads(as_json(summarise(played, made_from(played, b"resolved"), None)))
+    return json.loads(encode_json_file(summarise(played, collect_run_inputs(played, b"resolved"), None)))
 
 
 @pytest.mark.slow
 def test_a_summary_is_valid_under_the_published_schema():
-    valid(whole(), summary_schema())
-    valid(json.loads(as_json(summary())), summary_schema())
+    valid(whole(), build_summary_schema())
+    valid(json.loads(encode_json_file(summary())), build_summary_schema())
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("damage", [{"schema": "ipchain.summary/2"}, {"verdict": "maybe"}, {"trace_sha256": "abc"}])
 def test_the_schema_refuses_what_is_no_summary(damage):
     with pytest.raises(jsonschema.ValidationError):
-        valid(whole() | damage, summary_schema())
+        valid(whole() | damage, build_summary_schema())
 
 
 @pytest.mark.slow
 def test_every_line_of_the_events_is_valid_under_the_published_schema():
-    validator = jsonschema.Draft202012Validator(event_schema())
+    validator = jsonschema.Draft202012Validator(build_event_schema())
     lines = [json.loads(line) for line in result().trace.journal_lines()]
     assert {line["event"] for line in lines} >= {"RunStarted", "Sent", "BlockCommitted", "EntryExecuted", "RunEnded"}
     for line in lines[:20] + lines[-200:]:
@@ -54,17 +54,17 @@ def test_the_summary_names_what_the_run_was_made_from():
 
 
 def test_only_written_expectations_are_counted():
-    assert json.loads(as_json(summary()))["expectations"] == {"holds": 1, "does_not_hold": 2, "not_tested": 2}
+    assert json.loads(encode_json_file(summary()))["expectations"] == {"holds": 1, "does_not_hold": 2, "not_tested": 2}
 
 
 def test_a_raft_run_carries_the_sentence_about_trust():
-    assert model_caution("raft") in whole()["cautions"]
-    assert NOBODY_LIED in whole()["cautions"]
+    assert describe_model_caution("raft") in whole()["cautions"]
+    assert NO_BYZANTINE_OFFICE in whole()["cautions"]
 
 
 def test_without_expectations_and_guarantees_there_is_nothing_to_judge():
     played = result(built_in=False)
-    assert summarise(played, made_from(played, b""), None).verdict == "nothing-to-judge"
+    assert summarise(played, collect_run_inputs(played, b""), None).verdict == "nothing-to-judge"
 
 
 @pytest.mark.parametrize(
@@ -78,7 +78,7 @@ def test_without_expectations_and_guarantees_there_is_nothing_to_judge():
     ],
 )
 def test_several_runs_have_the_worst_verdict(words, worst):
-    assert together([summary(verdict=word) for word in words]).verdict == worst
+    assert combine_summaries([summary(verdict=word) for word in words]).verdict == worst
 
 
 def test_an_idle_guarantee_needs_nobody_and_an_untested_expectation_does():
@@ -98,7 +98,7 @@ def test_an_idle_guarantee_needs_nobody_and_an_untested_expectation_does():
 def test_real_and_ideal_signatures_judge_alike():
     ideal, real = result(), run(result().scenario, signatures="ed25519")
     assert [(one.id, one.finding) for one in ideal.verdicts] == [(one.id, one.finding) for one in real.verdicts]
-    assert made_from(real, b"").signatures == "ed25519"
+    assert collect_run_inputs(real, b"").signatures == "ed25519"
 
 
 def test_figures_are_plain_numbers_with_unit_definition_and_source():
@@ -131,8 +131,8 @@ def test_every_step_has_its_first_result_and_the_reason_of_its_refusal():
     made, problems = parse(text, "steps.ipchain.yaml")
     assert made is not None, problems
     played = run(made)
-    told = json.loads(as_json(summarise(played, made_from(played, b""), None)))
-    valid(told, summary_schema())
+    told = json.loads(encode_json_file(summarise(played, collect_run_inputs(played, b""), None)))
+    valid(told, build_summary_schema())
     assert told["description"] == "Whose mark is it?"
     assert [(step["id"], step["outcome"], step["reason"]) for step in told["steps"]] == [
         ("filing", "final", ""),
@@ -158,5 +158,5 @@ faults:
     made, problems = parse(text, "story.ipchain.yaml")
     assert made is not None, problems
     played = run(made)
-    (cut,) = summarise(played, made_from(played, b"resolved"), None).faults
+    (cut,) = summarise(played, collect_run_inputs(played, b"resolved"), None).faults
     assert (cut.id, cut.began_us, cut.ended_us, cut.offices) == ("cut", 2_000_000, 5_000_000, ("AU",))

@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from ipchain.report.tables import Column, Table, written
+from ipchain.report.tables import Column, Table, encode_table
 
 TABLE = Table(
     "things",
@@ -28,7 +28,7 @@ TABLE = Table(
 
 
 def rows_of(form):
-    raw = written(TABLE, form)
+    raw = encode_table(TABLE, form)
     if form == "csv":
         return list(csv.reader(io.StringIO(raw.decode(), newline="")))
     return [json.loads(line) for line in raw.splitlines()]
@@ -50,18 +50,18 @@ def test_csv_has_a_head_and_one_line_for_each_row():
 @pytest.mark.parametrize("formula", ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1"])
 def test_a_text_that_a_spreadsheet_would_compute_is_defused(formula):
     table = Table("x", "x", (Column("name", "text", ""),), ((formula,),))
-    (_, (told,)) = list(csv.reader(io.StringIO(written(table, "csv").decode(), newline="")))
+    (_, (told,)) = list(csv.reader(io.StringIO(encode_table(table, "csv").decode(), newline="")))
     assert told == f"'{formula}"
 
 
 def test_a_negative_number_is_a_number():
     table = Table("x", "x", (Column("count", "whole", ""),), ((-7,),))
-    assert written(table, "csv") == b"count\r\n-7\r\n"
+    assert encode_table(table, "csv") == b"count\r\n-7\r\n"
 
 
 def test_parquet_carries_the_values_their_kinds_and_what_a_row_stands_for():
     parquet = pytest.importorskip("pyarrow.parquet")
-    table = parquet.read_table(io.BytesIO(written(TABLE, "parquet")))
+    table = parquet.read_table(io.BytesIO(encode_table(TABLE, "parquet")))
     assert [tuple(row.values()) for row in table.to_pylist()] == list(TABLE.rows)
     assert [str(field.type) for field in table.schema] == ["string", "int64", "double", "bool"]
     assert table.schema.metadata[b"grain"] == b"thing"
@@ -72,9 +72,9 @@ def test_parquet_carries_the_values_their_kinds_and_what_a_row_stands_for():
 def test_equal_tables_are_equal_bytes(form):
     if form == "parquet":
         pytest.importorskip("pyarrow")
-    assert written(TABLE, form) == written(TABLE, form)
+    assert encode_table(TABLE, form) == encode_table(TABLE, form)
 
 
 def test_text_that_is_no_unicode_does_not_stop_a_table():
     table = Table("x", "x", (Column("name", "text", ""),), (("\ud800",),))
-    assert written(table, "csv") == b"name\r\n\\ud800\r\n"
+    assert encode_table(table, "csv") == b"name\r\n\\ud800\r\n"

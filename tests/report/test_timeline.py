@@ -13,13 +13,13 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
 from ipchain.report.document.blocks import Hanging
 from ipchain.report.document.terminal import Terminal, count_columns, find_width
-from ipchain.report.markdown import sheet
-from ipchain.report.summary import made_from, summarise
-from ipchain.report.terminal import ShownRun, one_of_several, one_run
+from ipchain.report.markdown import format_run_markdown
+from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.report.terminal import PrintableRun, format_run_in_batch, format_single_run
 from ipchain.report.timeline import condense, conditions, ledger_state, recorder
 from ipchain.report.timeline.wording import say
-from ipchain.scenario.sections.faults import FAULT_WORDS, Boundary
-from ipchain.search.fuzz.campaign import LEDGERS, schedule_of
+from ipchain.scenario.sections.faults import FAULT_WORDS, CrashBoundary
+from ipchain.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
 from ipchain.trace import LeaderChosen
 
 SALE = """\
@@ -51,9 +51,11 @@ def result_of(text):
     return run(ipchain.load(text).value)
 
 
-def print_run(text, *, width=None, verbose=0, language="en", format_run=one_run):
+def print_run(text, *, width=None, verbose=0, language="en", format_run=format_single_run):
     result = result_of(text)
-    shown = ShownRun(summarise(result, made_from(result, b""), None), Path("runs/it"), "new", "", 1, language)
+    shown = PrintableRun(
+        summarise(result, collect_run_inputs(result, b""), None), Path("runs/it"), "new", "", 1, language
+    )
     stream = io.StringIO()
     Terminal(stream, colour=False, width=width).draw(format_run(shown, verbose=verbose))
     return stream.getvalue()
@@ -91,7 +93,7 @@ def test_the_answer_comes_first_then_the_timeline_the_grounds_and_the_measures()
 
 
 def test_step_ids_and_reason_codes_appear_only_with_verbose():
-    for format_run in (one_run, one_of_several):
+    for format_run in (format_single_run, format_run_in_batch):
         plain = print_run(SALE, format_run=format_run)
         assert "refused (the party does not own" in plain
         verbose = print_run(SALE, verbose=1, format_run=format_run)
@@ -113,7 +115,7 @@ def test_the_law_stands_in_dated_footnotes():
 
 def test_summary_md_has_every_row_with_its_states():
     result = result_of(SALE)
-    text = sheet(summarise(result, made_from(result, b""), None), "sale.yaml")
+    text = format_run_markdown(summarise(result, collect_run_inputs(result, b""), None), "sale.yaml")
     assert "| Time | EM | GB | JP | US | Event |" in text
     assert "| 0:05 | `.` | `o` | `o` | `o` | EUIPO, the leader, crashes. |" in text
     assert all(sentence in text for _, _, sentence in rows_of(SALE))
@@ -139,7 +141,7 @@ def test_a_caption_stays_text():
     story = SALE.replace("{id: the-sale,", '{id: the-sale, say: "Sale [red] | <b>\\n::error::x",')
     result = result_of(story)
     assert "Sale [red] | <b> ::error::x: waiting." in print_run(story)
-    assert "| <b>" not in sheet(summarise(result, made_from(result, b""), None), "sale.yaml")
+    assert "| <b>" not in format_run_markdown(summarise(result, collect_run_inputs(result, b""), None), "sale.yaml")
 
 
 def test_routine_rotation_has_no_rows():
@@ -191,7 +193,7 @@ def test_a_shortened_timeline_keeps_each_topic_and_counts_the_rest():
 def test_every_kind_of_fault_has_its_sentences():
     ended_by_the_office = {"crash", "pause"}
     kinds = FAULT_WORDS.keys() - ended_by_the_office - {"broker"}
-    assert {f"end-{kind}" for kind in kinds} | {f"point-{point}" for point in Boundary.__args__} <= set(say)
+    assert {f"end-{kind}" for kind in kinds} | {f"point-{point}" for point in CrashBoundary.__args__} <= set(say)
 
 
 PLANTED = {
@@ -213,10 +215,10 @@ def test_the_oracle_finds_a_planted_bug(bug, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("target", [*MODELS, LEDGERS])
+@pytest.mark.parametrize("target", [*MODELS, LEDGERS_TARGET])
 def test_the_timeline_of_a_random_schedule_agrees_with_its_trace(target):
     for seed in range(2):
-        schedule = schedule_of(target, seed, liars=bool(seed) and target != LEDGERS)
+        schedule = schedule_of(target, seed, liars=bool(seed) and target != LEDGERS_TARGET)
         assert find_disagreements(run(schedule, keep_messages=False, measured=False)) == []
 
 

@@ -1,7 +1,7 @@
 import msgspec
 import pytest
 
-from ipchain.sentences.visible_text import escape_controls, json_visible, markdown
+from ipchain.sentences.visible_text import escape_controls, escape_json_controls, escape_markdown
 
 
 def test_escape_sequences_are_shown_and_not_obeyed():
@@ -28,12 +28,12 @@ def test_letters_of_every_script_stay():
 
 
 def test_markdown_shows_signs_instead_of_obeying_them():
-    assert markdown("a|b <script> [x](y) `c` *d*") == r"a\|b \<script\> \[x\](y) \`c\` \*d\*"
+    assert escape_markdown("a|b <script> [x](y) `c` *d*") == r"a\|b \<script\> \[x\](y) \`c\` \*d\*"
 
 
 def test_json_keeps_its_meaning_and_loses_its_controls():
     document = '{"a": "\u202ex\x85é"}'.encode()
-    assert json_visible(document) == '{"a": "\\u202ex\\u0085é"}'.encode()
+    assert escape_json_controls(document) == '{"a": "\\u202ex\\u0085é"}'.encode()
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def test_letters_that_show_nothing_are_shown_as_escapes_also_in_json(hidden):
     assert hidden not in shown
     assert shown.startswith("a\\")
     document = msgspec.json.encode({"name": f"a{hidden}b"})
-    made = json_visible(document)
+    made = escape_json_controls(document)
     assert hidden.encode() not in made
     assert msgspec.json.decode(made) == {"name": f"a{hidden}b"}
 

@@ -7,11 +7,11 @@ from itertools import combinations
 import networkx as nx
 
 from ipchain.report.document.terminal import Terminal
-from ipchain.report.summary import made_from, summarise
+from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.timeline.condense import condense
 from ipchain.report.timeline.layout import MAX_OFFICE_COLUMNS, format_for_terminal
 from ipchain.scenario.sections.faults import Broker, Partition
-from ipchain.scenario_driver.partitions import cut_links
+from ipchain.scenario_driver.partitions import list_cut_links
 from ipchain.trace import (
     BlockCommitted,
     DecisionEnacted,
@@ -33,7 +33,7 @@ SECOND = 1_000_000
 
 
 def timeline_of(result):
-    return summarise(result, made_from(result, b""), None).timeline
+    return summarise(result, collect_run_inputs(result, b""), None).timeline
 
 
 def print_timeline(timeline):
@@ -127,7 +127,7 @@ def _cut_off(scenario, offices, active):
     for began in active:
         details = faults[began.fault]
         if isinstance(details, Partition) and not details.every_us:
-            graph.remove_edges_from(cut_links(details, began.targets, offices))
+            graph.remove_edges_from(list_cut_links(details, began.targets, offices))
         elif isinstance(details, Broker) and details.state == "down":
             graph.clear_edges()
     small_groups = (group for group in nx.connected_components(graph) if 2 * len(group) <= len(offices))

@@ -23,9 +23,9 @@ from ipchain.rights.actions import (
     Surrender,
     Unfreeze,
 )
-from ipchain.rights.law import TABLES, office_law
+from ipchain.rights.law import LIFE_CYCLE_TABLES, build_office_law
 from ipchain.rights.legal_profile import OppositionMode, Term
-from ipchain.rights.lifecycle import BY_DATE, Event, State
+from ipchain.rights.lifecycle import DATE_DRIVEN_EVENTS, Event, State
 
 OFFICES = ("EM", "CH", "RU", "AU")
 PARTIES = ("aurora", "borealis", "carpathia", "daintree")
@@ -126,7 +126,7 @@ class Watch:
     """Checks the invariants after every entry."""
 
     def __init__(self, harness):
-        self.laws = {office: office_law(item) for office, item in harness.profiles.items()}
+        self.laws = {office: build_office_law(item) for office, item in harness.profiles.items()}
         self.states = {}
         self.spent = {}
         self.tokens = {}
@@ -168,7 +168,7 @@ class Watch:
         law = self.laws[office].kinds[right.kind]
         before, after = State(receipt.status_before), State(receipt.status_after)
         seen = self.states.get(key, State.NONE)
-        cycle = TABLES[right.kind][law.mode]
+        cycle = LIFE_CYCLE_TABLES[right.kind][law.mode]
         assert before is seen or before in calendar_makes(cycle, seen)
         if receipt.verb in {"register", "answer"}:
             assert before is State.NONE
@@ -230,7 +230,7 @@ def calendar_makes(cycle, state):
     made, front = set(), [state]
     while front:
         here = front.pop()
-        for row in (cycle.row(here, event) for event in BY_DATE):
+        for row in (cycle.row(here, event) for event in DATE_DRIVEN_EVENTS):
             if row is not None and row.to not in made:
                 made.add(row.to)
                 front.append(row.to)

@@ -88,7 +88,7 @@ def _drawn_act(harness, draw, right, offices):
     waiting = [asked.office for asked in right.awaiting]
     if waiting and draw.happens(1, 3):
         at = draw.choose(waiting)
-        return at, harness.registers.answer_by_law(at, right.id)
+        return at, harness.registers.build_required_answer(at, right.id)
     route = draw.choose(("", "", "", "direct", "madrid", "pct", "hague"))
     return draw.choose(
         (

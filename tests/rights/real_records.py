@@ -20,7 +20,7 @@ from pathlib import Path
 from ipchain.rights.calendar import add_term
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.alone import RegistersAlone
+from ipchain.search.fuzz.alone import StandaloneRegisters
 
 DAY = timedelta(days=1)
 NOT_STATED = "not stated"
@@ -93,7 +93,7 @@ def played(record, restored_on=None):
     """The right at the end of its story, and the reasons of the entries that were refused."""
     scenario, problems = parse(story(record, restored_on), str(record))
     assert scenario is not None, problems
-    alone = RegistersAlone(scenario, ())
+    alone = StandaloneRegisters(scenario, ())
     for step in scenario.steps:
         alone.take(step)
     reasons = {one.reason for _, one in alone.executed if one.outcome == "refused"}

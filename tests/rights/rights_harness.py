@@ -143,7 +143,7 @@ class RightsHarness:
         """Every designated office answers as its own law wants it."""
         for office in self.profiles:
             for right in self.registers.awaiting(office):
-                self.must(office, self.registers.answer_by_law(office, right))
+                self.must(office, self.registers.build_required_answer(office, right))
 
     def view(self, right: str = "mark"):
         return self.registers.view(RightId(right), self.today)

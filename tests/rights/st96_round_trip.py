@@ -8,13 +8,13 @@ from rights_harness import filing, licence, sale
 from ipchain.random_streams import RandomStream
 from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import Hints
-from ipchain.register_files.st96 import as_st96, not_carried, numbers_of
+from ipchain.register_files.st96 import assign_export_numbers, export_st96, find_export_losses
 from ipchain.rights.actions import Challenge, Decide, Discharge, EndLicence, Freeze, Grant, Pledge, Seize
-from ipchain.rights.importing import part_of
+from ipchain.rights.importing import build_imported_part
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import Phase
-from ipchain.rights.parts import as_of
-from ipchain.scenario.completing.imported_names import holding_of
+from ipchain.rights.parts import advance_part
+from ipchain.scenario.completing.imported_names import build_holding
 
 
 def drawn_story(seed, entries=60):
@@ -46,16 +46,16 @@ def drawn_story(seed, entries=60):
 
 
 def round_trip(extracts, on, names, laws):
-    """The files, each difference after their import that `not_carried` does not name, and counts of what was seen."""
-    files, wrong, seen = as_st96(extracts, on, names).files, [], Counter()
+    """The files, each difference after their import that `find_export_losses` does not name, and counts."""
+    files, wrong, seen = export_st96(extracts, on, names).files, [], Counter()
     for file in files:
         office, kind = file.name.removesuffix(".xml").split("-", 1)
         written = [one for one in extracts if (one.office, one.kind) == (office, kind)]
         reading = read_register(((file.name, file.content),), Hints(), laws[office], on, office=office)
         wrong += [*map(str, reading.refused), *(note for note in reading.notes if "not understood" in note)]
         back = {taken.number: taken for taken in reading.taken}
-        for one, number in zip(written, numbers_of(written), strict=True):
-            left_out, found = not_carried(one, names), back.get(number)
+        for one, number in zip(written, assign_export_numbers(written), strict=True):
+            left_out, found = find_export_losses(one, names), back.get(number)
             expected = _as_written(one, names)
             came = _as_read(found, laws[office], on) if found else {}
             excused = {field for code in left_out for field in _EXCUSED.get(code, ())}
@@ -106,10 +106,12 @@ def _goods(one, item):
 
 
 def _as_read(taken, law, on):
-    holding = holding_of(taken, "", str, law.office, ())
+    holding = build_holding(taken, "", str, law.office, ())
     return {
         "kind": taken.kind,
-        "state": as_of(part_of(holding, law.office, law.kinds[Kind(taken.kind)], on), on).state.value,
+        "state": advance_part(
+            build_imported_part(holding, law.office, law.kinds[Kind(taken.kind)], on), on
+        ).state.value,
         "words": taken.words,
         "classes": taken.classes,
         "owners": list(taken.owners),

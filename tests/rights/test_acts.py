@@ -2,13 +2,13 @@
 
 import pytest
 
-from ipchain.checkers.second_reading.lifecycle import TRANSITIONS
-from ipchain.cli.filing import action_of
+from ipchain.checkers.second_reading.lifecycle import TRANSITIONS_BY_VERB
+from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
 from ipchain.rights.actions import ALL_VERBS, VERBS
-from ipchain.rights.acts import ACTS, kind_of, verbs_where
-from ipchain.scenario.sections.steps import ENTERS_NOTHING, WORDS
-from ipchain.sentences.catalogue import LANGUAGES, find
+from ipchain.rights.acts import ACTS, get_act_kind, list_verbs_where
+from ipchain.scenario.sections.steps import STEP_VERBS, VERBS_WITHOUT_ENTRY
+from ipchain.sentences.catalogue import LANGUAGES, find_template
 
 BY_OFFICES = {"answer", "import", "hand-over", "hand-out"}
 """No step has these names."""
@@ -24,13 +24,13 @@ OWN_SENTENCES = {
 def missing_sentences(verb):
     keys = [("rights", f"did-{verb}"), *([("caption", verb)] if verb not in BY_OFFICES else [])]
     wanted = [(language, part, OWN_SENTENCES[part].get(key, key)) for part, key in keys for language in LANGUAGES]
-    return [one for one in (*wanted, ("zh", "word-verb", verb)) if find(*one) is None]
+    return [one for one in (*wanted, ("zh", "word-verb", verb)) if find_template(*one) is None]
 
 
 def test_every_action_has_its_meaning_and_its_step():
     assert list(ACTS) == list(ALL_VERBS)
-    assert {verb for verb, word in WORDS.items() if word.action} == ACTS.keys() - BY_OFFICES
-    assert ENTERS_NOTHING.isdisjoint(ACTS)
+    assert {verb for verb, word in STEP_VERBS.items() if word.action} == ACTS.keys() - BY_OFFICES
+    assert VERBS_WITHOUT_ENTRY.isdisjoint(ACTS)
 
 
 @pytest.mark.parametrize("verb", ACTS)
@@ -44,7 +44,7 @@ def test_an_act_without_sentences_is_noticed():
 
 @pytest.mark.parametrize("verb", sorted(ACTS.keys() - OPEN_A_PART))
 def test_the_checker_knows_the_transitions_of_an_act(verb):
-    assert ACTS[verb].event in {None, *TRANSITIONS[verb]}
+    assert ACTS[verb].event in {None, *TRANSITIONS_BY_VERB[verb]}
 
 
 @pytest.mark.parametrize("verb", ACTS)
@@ -53,8 +53,8 @@ def test_required_fields_are_fields_of_the_action(verb):
 
 
 def test_a_verb_that_is_no_act_has_no_property():
-    assert verbs_where(lambda act: act.has_legal_effect) == ("extend", "assign", "license", "pledge")
-    assert not kind_of("vote").has_legal_effect
+    assert list_verbs_where(lambda act: act.has_legal_effect) == ("extend", "assign", "license", "pledge")
+    assert not get_act_kind("vote").has_legal_effect
 
 
 @pytest.mark.parametrize("verb", VERBS)
@@ -62,4 +62,4 @@ def test_the_command_line_reads_every_field_of_an_act(verb):
     """Each value is readable or is refused as the user's mistake; no type is unknown."""
     for field in VERBS[verb].__struct_fields__:
         with pytest.raises(UsageError):
-            action_of(verb, (f"{field}=1", f"{field}=1"))
+            parse_action(verb, (f"{field}=1", f"{field}=1"))

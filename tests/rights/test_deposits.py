@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading.deposits import JUDGED
+from ipchain.checkers.second_reading.deposits import JUDGED_REASONS
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.office import disclosure
@@ -11,7 +11,7 @@ from ipchain.rights import deposits
 from ipchain.rights.items import Deposited
 from ipchain.rights.register import Registers
 from ipchain.rights.ruling import Imported, Refused
-from ipchain.scenario.describing.writer import kept_source
+from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
 from ipchain.trace import ContentsTried, RegisterShown, StepDecided
 
@@ -83,7 +83,7 @@ def test_each_step_ends_as_the_rules_say_and_only_holders_have_contents():
     result = played(STORY)
 
     assert [one.reason or one.outcome for one in events(result, StepDecided)] == [end for _, end in STEPS]
-    assert {end for _, end in STEPS} >= JUDGED
+    assert {end for _, end in STEPS} >= JUDGED_REASONS
     assert broken(result) == {}
     held = {step: having(result, step) for step in ("locked", "plain", "terms", "long")}
     assert held == {"locked": {"DE", "CH"}, "plain": {"DE", "CH"}, "terms": set(), "long": set()}
@@ -94,7 +94,7 @@ def test_no_file_of_a_run_has_the_text_and_the_stored_scenario_gives_the_same_tr
     alone = HEAD + "  - deposit: {at_office: DE, by: ada, text: CANARY}\n"
     for text in (STORY, alone):
         result = played(text)
-        stored = kept_source(result.scenario).decode()
+        stored = select_source_to_store(result.scenario).decode()
 
         assert "CANARY" not in stored + repr(list(result.trace))
         assert played(stored).trace.digest() == result.trace.digest()
@@ -138,7 +138,7 @@ faults: [{at: 5 s, partition: {isolate: JP}}]
     assert "again" not in {one.step for one in events(result, StepDecided)}
 
 
-@pytest.mark.parametrize("reason", sorted(JUDGED))
+@pytest.mark.parametrize("reason", sorted(JUDGED_REASONS))
 def test_an_entry_that_is_taken_despite_this_reason_is_found(monkeypatch, reason):
     judge = Registers._judge
 
@@ -150,7 +150,7 @@ def test_an_entry_that_is_taken_despite_this_reason_is_found(monkeypatch, reason
     assert broken(played(STORY))["register-rules"] == "register-rules.deposit-taken"
 
 
-CHANGED = deposits._changed
+CHANGED = deposits._enter_changed_deposit
 
 
 @pytest.mark.parametrize(
@@ -165,7 +165,7 @@ CHANGED = deposits._changed
         (deposits.Deposits, "refuse", lambda *_: None, "leaked"),
         (disclosure, "compare_digest", lambda *_: True, "checked"),
         (Deposited, "is_erased", lambda self, _: self.has_code, "refused"),
-        (deposits, "_changed", lambda new, *rest: CHANGED(replace(new, day=new.day.min), *rest), "shown"),
+        (deposits, "_enter_changed_deposit", lambda new, *rest: CHANGED(replace(new, day=new.day.min), *rest), "shown"),
     ],
 )
 def test_a_planted_mistake_is_found(monkeypatch, owner, name, mistake, found):

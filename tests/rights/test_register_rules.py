@@ -14,12 +14,12 @@ from rights_stories import act, decided, filed, holds, named, played, text_of
 
 from ipchain.checkers import second_reading
 from ipchain.checkers.second_reading import deposits
-from ipchain.checkers.second_reading.refusals import JUDGED, has_rule
+from ipchain.checkers.second_reading.refusals import JUDGED_REASONS, has_rule
 from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.office.trace_events import executed
+from ipchain.office.trace_events import build_entry_event
 from ipchain.rights import actions as a
 from ipchain.rights import dealing
 from ipchain.rights.legal_profile import Kind
@@ -111,8 +111,8 @@ OF_THE_ENVELOPE = {
 
 
 def test_every_reason_and_every_act_has_its_check():
-    assert set(REASONS) - set(LINK_REASONS) - JUDGED - deposits.JUDGED == OF_DUE_DATES | OF_THE_ENVELOPE
-    assert {row[2] for row in LEDGER if isinstance(row, tuple) and len(row) == 3} >= JUDGED
+    assert set(REASONS) - set(LINK_REASONS) - JUDGED_REASONS - deposits.JUDGED_REASONS == OF_DUE_DATES | OF_THE_ENVELOPE
+    assert {row[2] for row in LEDGER if isinstance(row, tuple) and len(row) == 3} >= JUDGED_REASONS
     assert {type(row[1]) for row in LEDGER if isinstance(row, tuple)} == set(a.VERBS.values())
     assert all(has_rule(row[1]) for row in LEDGER if isinstance(row, tuple))
 
@@ -298,7 +298,7 @@ def ledger():
             action = replace(action, entry=events[1].entry)
         harness.reference = f"entry-{height}"
         entry = harness.entry(office, action)
-        events.append(executed("DE", height, 0, entry, harness.submit(entry)[0]))
+        events.append(build_entry_event("DE", height, 0, entry, harness.submit(entry)[0]))
         assert events[-1].reason == "".join(reason), row
     return dataclasses.replace(scenario, steps=steps, offices=offices), events
 
@@ -317,7 +317,7 @@ def test_it_agrees_with_every_entry_of_the_ledger():
 
 
 @pytest.mark.sampled(4)
-@pytest.mark.parametrize("reason", sorted(JUDGED))
+@pytest.mark.parametrize("reason", sorted(JUDGED_REASONS))
 def test_an_entry_that_is_taken_despite_this_reason_is_found(reason):
     scenario, events = ledger()
     place = next(place for place, event in enumerate(events) if event.reason == reason)
@@ -328,7 +328,7 @@ def test_an_entry_that_is_taken_despite_this_reason_is_found(reason):
 
 
 @pytest.mark.sampled(4)
-@pytest.mark.parametrize("reason", sorted(JUDGED))
+@pytest.mark.parametrize("reason", sorted(JUDGED_REASONS))
 def test_a_lawful_entry_that_is_refused_for_this_reason_is_found(reason):
     scenario, events = ledger()
     place = next(place for place, event in enumerate(events) if (event.verb, event.outcome) == ("pledge", "final"))
@@ -343,7 +343,9 @@ def test_an_existing_right_is_followed_with_its_pledges():
     holding = a.Holding("m", "trade-mark", "7", "registered", ("aurora",), "M", (9,), 0, 0, 0, 0, (), ())
     held = a.Import((holding,), (a.Particulars("m", pledges=(a.HeldPledge("bank", 0, ()),)),))
     entries = [harness.entry("DE", action) for action in (held, a.Surrender("m", ""))]
-    first, second = (executed("DE", place, 0, one, harness.submit(one)[0]) for place, one in enumerate(entries, 1))
+    first, second = (
+        build_entry_event("DE", place, 0, one, harness.submit(one)[0]) for place, one in enumerate(entries, 1)
+    )
 
     assert breach(scenario, enumerate((first, second))) is None
     assert "consent-missing" in breach(scenario, enumerate((first, replace(second, outcome="final", reason=""))))

@@ -4,7 +4,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.rights.calendar import LAST_DAY, add_term, ends_by, is_ordinal, is_term, latest_day, spans_overlap
+from ipchain.rights.calendar import (
+    LAST_DAY,
+    add_term,
+    compute_latest_legal_date,
+    ends_by,
+    is_ordinal,
+    is_term,
+    spans_overlap,
+)
 from ipchain.rights.legal_profile import Term
 
 
@@ -77,12 +85,14 @@ def test_only_ordinals_of_the_calendar_are_dates():
 
 def test_a_block_bears_dates_up_to_the_day_after_it():
     start, day = date(2026, 1, 1), 86_400_000_000
-    assert [date.fromordinal(latest_day(start, at)) for at in (0, day - 1, day)] == [
+    assert [date.fromordinal(compute_latest_legal_date(start, at)) for at in (0, day - 1, day)] == [
         date(2026, 1, 2), date(2026, 1, 2), date(2026, 1, 3),
     ]  # fmt: skip
 
 
 def test_moments_that_no_run_has_count_from_1970():
     at = (date(2026, 12, 22) - date(1970, 1, 1)).days * 86_400_000_000
-    assert date.fromordinal(latest_day(date(2026, 1, 1), at)) == date(2026, 12, 23)
-    assert latest_day(date(2026, 1, 1), 2**63) > LAST_DAY.toordinal(), "a number, whatever a proposer says"
+    assert date.fromordinal(compute_latest_legal_date(date(2026, 1, 1), at)) == date(2026, 12, 23)
+    assert compute_latest_legal_date(date(2026, 1, 1), 2**63) > LAST_DAY.toordinal(), (
+        "a number, whatever a proposer says"
+    )

@@ -4,7 +4,7 @@ import pytest
 from rights_stories import act, decided, filed, holds, named, played, text_of
 
 from ipchain.checkers.verdict import Finding
-from ipchain.metrics.coexisting_marks import coexisting_marks
+from ipchain.metrics.coexisting_marks import find_coexisting_marks
 from ipchain.rights import challenges, dealing
 from ipchain.rights.lifecycle import Event
 from ipchain.scenario.loader import parse
@@ -166,7 +166,7 @@ def test_a_clash_costs_only_its_class_and_an_ended_part_can_be_designated_again(
 
 def test_a_class_that_was_refused_does_not_stand_beside_the_earlier_mark():
     result = played([filed("US", "old", "b", "[9]"), filed("US")])
-    assert coexisting_marks(result.scenario, list(result.trace.only(EntryExecuted))) == ()
+    assert find_coexisting_marks(result.scenario, list(result.trace.only(EntryExecuted))) == ()
 
 
 @pytest.mark.slow
@@ -235,21 +235,21 @@ def broken(story):
 
 
 def test_a_title_that_goes_to_another_than_the_claimant_is_caught(monkeypatch):
-    monkeypatch.setattr(challenges, "awarded", lambda _, *rest: dealing.awarded("e", *rest))
+    monkeypatch.setattr(challenges, "award_title", lambda _, *rest: dealing.award_title("e", *rest))
     assert "one-owner" in broken(TITLE)
 
 
 def test_a_mark_that_is_registered_although_an_opposition_is_pending_is_caught(monkeypatch):
     def registers(_decided, _lost, case, right, part):
-        return challenges.moved(part, case.law.kinds[right.kind], Event.DECIDE_FOR, case.today)
+        return challenges.apply_event(part, case.law.kinds[right.kind], Event.DECIDE_FOR, case.today)
 
-    monkeypatch.setattr(challenges, "_part_after", registers)
+    monkeypatch.setattr(challenges, "_apply_decision", registers)
     story = [filed(), named("x", act("oppose", "by: b")), act("oppose", "by: c"), decided("x", "no")]
     assert "life-cycle" in broken(story)
 
 
 def test_a_mark_that_survives_its_invalidation_is_caught(monkeypatch):
-    monkeypatch.setattr(challenges, "_part_after", lambda *about: about[-1])
+    monkeypatch.setattr(challenges, "_apply_decision", lambda *about: about[-1])
     assert "life-cycle" in broken([filed(), named("x", attack("invalidity")), decided("x")])
 
 

@@ -7,17 +7,17 @@ from ipchain.encoding import encode
 from ipchain.errors import EncodingError
 from ipchain.identity.confidential import IdealCiphers
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.office.confidential_request import confidential_request, sealed
+from ipchain.office.confidential_request import confidential_request, seal_confidential_request
 from ipchain.office.state import decode_request, encode_request
 from ipchain.rights.actions import Register, Renew, decode_action, encode_action
-from ipchain.rights.confidential_action import ConfidentialAction, confidential_contents_of
+from ipchain.rights.confidential_action import ConfidentialAction, find_confidential_contents
 
 FILING = Register("mark", "trade-mark", "aurora", "", (9,), (), "", (), "")
 VAULT = IdealCiphers(1, ("EM", "RU", "AU"))
 
 
 def enclosing(action=FILING, reference="step", office="EM", text="4 %"):
-    return sealed(confidential_request(action, ("EM", "RU"), text), reference, VAULT.cipher(office))
+    return seal_confidential_request(confidential_request(action, ("EM", "RU"), text), reference, VAULT.cipher(office))
 
 
 def test_whoever_reads_the_action_sees_no_difference():
@@ -52,7 +52,7 @@ def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
     assert plain.registers.confidential_entries == {}
     ((place, at),) = harness.registers.confidential_entries.items()
     assert (place, at.height, at.index) == (("EM", "step"), 1, 0)
-    bound = confidential_contents_of(entry)
+    bound = find_confidential_contents(entry)
     assert VAULT.cipher("RU").open(bound.about, bound.contents).text == "4 %"
     assert VAULT.cipher("AU").open(bound.about, bound.contents) == "not-named"
 
@@ -60,7 +60,9 @@ def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
 def test_contents_that_another_office_copies_are_noise_there():
     stolen = enclosing(reference="step").contents
     verb, action = encode_action(FILING)
-    copied = confidential_contents_of(RightsHarness().raw("RU", verb, encode(ConfidentialAction(verb, action, stolen))))
+    copied = find_confidential_contents(
+        RightsHarness().raw("RU", verb, encode(ConfidentialAction(verb, action, stolen)))
+    )
 
     assert copied.contents == stolen
     assert VAULT.cipher("EM").open(copied.about, copied.contents) == "unreadable"
@@ -69,9 +71,9 @@ def test_contents_that_another_office_copies_are_noise_there():
 def test_what_is_no_entry_carries_no_letter():
     harness = RightsHarness()
 
-    assert confidential_contents_of(SignedTransaction(b"nonsense", b"")) is None
-    assert confidential_contents_of(harness.raw("EM", "register", encode(enclosing())[:9])) is None
-    assert confidential_contents_of(harness.raw("EM", *encode_action(FILING))) is None
+    assert find_confidential_contents(SignedTransaction(b"nonsense", b"")) is None
+    assert find_confidential_contents(harness.raw("EM", "register", encode(enclosing())[:9])) is None
+    assert find_confidential_contents(harness.raw("EM", *encode_action(FILING))) is None
 
 
 def test_a_request_does_not_show_its_text():

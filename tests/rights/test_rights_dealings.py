@@ -56,7 +56,7 @@ class TestDivision:
         harness.file()
         harness.extend_to("RU")
         harness.must("EM", sale("aurora", "borealis", goods=(30,)))
-        assert harness.registers.answer_by_law("RU", "mark/2").reason == "partial-not-allowed"
+        assert harness.registers.build_required_answer("RU", "mark/2").reason == "partial-not-allowed"
         harness.answer_all()
         assert harness.view("mark/2").statuses == (("EM", "registered"), ("RU", "refused"))
 

@@ -4,26 +4,26 @@ import re
 from pathlib import Path
 
 from ipchain.rights.actions import VERBS
-from ipchain.rights.law import TABLES
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.lifecycle import Event, State, dealings
+from ipchain.rights.lifecycle import Event, State, build_dealing_rows
 
 PAGE = Path(__file__).parents[2] / "docs" / "rights.md"
 TEXT = PAGE.read_text(encoding="utf-8")
 GENERATED = re.compile(r"(?<=<!-- generated -->\n).*(?=<!-- end -->)", re.DOTALL)
-DEALINGS = {Event.CORRECT, Event.USE, *(row.event for row in dealings(State.FILED))}
+DEALINGS = {Event.CORRECT, Event.USE, *(row.event for row in build_dealing_rows(State.FILED))}
 
 
 def rows_of(kind):
     """The states, the event and the next state of each row; equal rows of several states and modes are one."""
     modes = {}
-    for mode, cycle in TABLES[kind].items():
+    for mode, cycle in LIFE_CYCLE_TABLES[kind].items():
         for row in cycle.rows:
             if row.event not in DEALINGS:
                 modes.setdefault(row, []).append(mode.value)
     merged = {}
     for row, found in modes.items():
-        where = "" if len(found) == len(TABLES[kind]) else f" ({', '.join(found)})"
+        where = "" if len(found) == len(LIFE_CYCLE_TABLES[kind]) else f" ({', '.join(found)})"
         states = merged.setdefault((f"{row.event.value} ({row.category})", row.to.value), [])
         states.append(f"{row.state.value or 'none'}{where}")
     return [(", ".join(states), *step) for step, states in merged.items()]

@@ -11,13 +11,13 @@ from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import InvalidValue
-from ipchain.report.register_tables import duties_table
+from ipchain.report.register_tables import build_duties_table
 from ipchain.rights.actions import Pay, RoyaltyTerms
-from ipchain.scenario.completing.requirements import requirement
-from ipchain.scenario.completing.run_names import names_of
-from ipchain.scenario.data.law_editions import profiles_under
+from ipchain.scenario.completing.requirements import describe_requirement
+from ipchain.scenario.completing.run_names import build_display_names
+from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import load, parse
-from ipchain.scenario.yaml.money import Money, money
+from ipchain.scenario.yaml.money import Money, parse_money
 from ipchain.trace import DutyShown, RegisterShown
 
 HEAD = """\
@@ -76,7 +76,7 @@ def state(facts, office="DE"):
     ],
 )  # fmt: skip
 def test_an_amount_is_understood_as_people_write_it(text, amount, currency):
-    assert money(text) == Money(amount, currency) == money(str(Money(amount, currency)))
+    assert parse_money(text) == Money(amount, currency) == parse_money(str(Money(amount, currency)))
 
 
 @pytest.mark.parametrize(
@@ -92,7 +92,7 @@ def test_an_amount_is_understood_as_people_write_it(text, amount, currency):
     ],
 )  # fmt: skip
 def test_any_other_amount_is_named_with_a_remedy(text, said):
-    found = money(text)
+    found = parse_money(text)
     assert isinstance(found, InvalidValue)
     assert said in found.message
     assert found.note
@@ -126,7 +126,7 @@ REASONS = [
 
 @pytest.mark.parametrize(("reason", "payment"), REASONS)
 def test_the_register_itself_refuses_a_payment_that_does_not_fit(reason, payment):
-    harness = RightsHarness(*profiles_under("2027-01", ["DE"]).values())
+    harness = RightsHarness(*load_profiles_under("2027-01", ["DE"]).values())
     harness.file("DE", "drill", kind="patent", classes=())
     harness.today += timedelta(days=700)
     terms = RoyaltyTerms(900, "EUR", (1, 0, 0))
@@ -216,7 +216,7 @@ def test_a_duty_crosses_to_the_ledger_of_a_designated_office():
 
 def test_the_table_of_duties_says_what_is_due_when():
     registers = played(PATENT.replace("}", ", fees: played}"), "jump: 2 years 3 months").registers
-    table = duties_table(registers.extracts, registers.names)
+    table = build_duties_table(registers.extracts, registers.names)
     (row,) = (dict(zip((one.name for one in table.columns), row, strict=True)) for row in table.rows)
     days = [str(date(2028, month, 31)) for month in (1, 3, 7)]
     assert [row[name] for name in ("state", "owed", "due", "plain_until", "last_day")] == ["overdue", 120, *days]
@@ -235,7 +235,7 @@ def test_a_wrong_amount_does_not_hold(by, to, exactly):
 def test_a_creditor_whose_id_is_in_capitals_is_a_party():
     text = (text_of(MARK, LICENCE) + "expect: [owed: {by: umbra, to: lumen, exactly: 0 EUR}]").replace("lumen", "LMN")
     scenario, _ = parse(text, "x.yaml")
-    assert "Lumen" in requirement(scenario.expect[0], names_of(scenario))
+    assert "Lumen" in describe_requirement(scenario.expect[0], build_display_names(scenario))
     assert "E209" in [one.code for one in parse(text.replace(" 0 EUR", " 0 USD"), "x.yaml")[1]]
 
 

@@ -6,9 +6,9 @@ from datetime import date
 import pytest
 from rights_harness import fact, profile
 
-from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, Route, effect_of
+from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, Route, find_legal_effect
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, MadridRules, OptOut, Term
-from ipchain.scenario.data.offices import known_codes, load_profile
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.sentences.sentence import Section
 
 CONTRACT, ENTRY, LATER = date(2026, 1, 10), date(2026, 2, 20), date(2026, 12, 1)
@@ -30,7 +30,7 @@ def licensed(entered=ENTRY, refusal="", kind=MARK):
 
 
 def answered(dealing, profile, route=Route.OWN, today=LATER):
-    found = effect_of(dealing, profile, route, today)
+    found = find_legal_effect(dealing, profile, route, today)
     assert found.reason in EFFECT_REASONS
     assert (found.since is not None) == (found.has_effect == "yes")
     assert Section("legal")(found.reason, **dict(found.facts))
@@ -83,7 +83,7 @@ class TestRaceNotice:
         assert answered(sold(), silent, Route.ELSEWHERE) == ("unknown", None, "time-not-stated")
 
     def test_the_answer_rests_on_both_leaves(self):
-        found = effect_of(sold(), self.US, Route.OWN, LATER)
+        found = find_legal_effect(sold(), self.US, Route.OWN, LATER)
         assert [one.leaf for one in found.grounds] == ["transfer.effect", "transfer.record_within"]
         assert found.facts == (("term", "3 months"),)
 
@@ -141,16 +141,16 @@ class TestTheInternationalRegister:
 
     def test_where_the_file_is_silent_the_answer_is_unknown_and_never_no(self):
         for effect in Effect:
-            found = effect_of(licensed(), law(effect), Route.INTERNATIONAL, LATER)
+            found = find_legal_effect(licensed(), law(effect), Route.INTERNATIONAL, LATER)
             assert (found.has_effect, found.effect, found.grounds) == ("unknown", None, ())
 
     def test_no_file_says_what_a_change_of_owner_recorded_there_does_so_it_is_unknown(self):
-        for code in known_codes():
-            found = effect_of(sold(), load_profile(code).legal, Route.INTERNATIONAL, LATER)
+        for code in list_offices_with_file():
+            found = find_legal_effect(sold(), load_profile(code).legal, Route.INTERNATIONAL, LATER)
             assert found.has_effect == "unknown"
 
     def test_the_deciding_leaf_comes_first_with_its_source_day_and_confidence(self):
-        found = effect_of(licensed(), load_profile("RU").legal, Route.INTERNATIONAL, LATER)
+        found = find_legal_effect(licensed(), load_profile("RU").legal, Route.INTERNATIONAL, LATER)
         first, second = found.grounds
         assert (first.leaf, first.value, first.source) == ("madrid.ib_licence_effect", "no", "WIPO Madrid licence page")
         assert (second.value, second.confidence) == ("by_declaration", Confidence.VERIFIED)
@@ -162,7 +162,8 @@ class TestTheShippedOffices:
     def test_a_licence_recorded_once_at_wipo_has_effect_in_three_of_eleven(self):
         """Use case 11; WIPO's licence page: seven by declaration, Australia by law."""
         found = {
-            code: effect_of(licensed(), load_profile(code).legal, Route.INTERNATIONAL, LATER) for code in self.ELEVEN
+            code: find_legal_effect(licensed(), load_profile(code).legal, Route.INTERNATIONAL, LATER)
+            for code in self.ELEVEN
         }
         assert {code for code, one in found.items() if one.has_effect == "yes"} == {"EM", "GB", "US"}
         assert {code for code, one in found.items() if one.has_effect == "unknown"} == set()
@@ -185,10 +186,10 @@ class TestTheShippedOffices:
         assert answered(licensed(), japan)[2] == "against-others-from-entry"
 
     def test_every_office_gives_an_answer_with_a_ground_on_every_route(self):
-        for code in known_codes():
+        for code in list_offices_with_file():
             legal = load_profile(code).legal
             for dealing in (sold(), licensed(), sold(refusal="frozen"), licensed(refusal="frozen")):
                 for route in Route:
-                    found = effect_of(dealing, legal, route, LATER)
+                    found = find_legal_effect(dealing, legal, route, LATER)
                     answered(dealing, legal, route)
                     assert found.grounds or found.has_effect == "unknown"

@@ -12,10 +12,10 @@ from wording import pattern, with_grounds, wording
 
 import ipchain
 from ipchain.rights import clauses
-from ipchain.rights.calendar import add_term, day_before, first_day
+from ipchain.rights.calendar import add_term, day_before, find_earliest_start
 from ipchain.rights.legal_profile import Term
-from ipchain.rights.reasons import CLAUSE_OF
-from ipchain.sentences.catalogue import LANGUAGES, find
+from ipchain.rights.reasons import CLAUSE_BY_REASON
+from ipchain.sentences.catalogue import LANGUAGES, find_template
 
 CLAUSES = [one for one in vars(clauses).values() if isinstance(one, clauses.Clause)]
 
@@ -23,14 +23,16 @@ CLAUSES = [one for one in vars(clauses).values() if isinstance(one, clauses.Clau
 def test_every_clause_has_a_name_of_its_own_an_edition_and_its_words():
     assert len({one.name for one in CLAUSES}) == len(CLAUSES)
     assert {one.since for one in CLAUSES} == set(clauses.EDITIONS)
-    assert [one.name for one in CLAUSES for language in LANGUAGES if not find(language, "clauses", one.name)] == []
-    assert all(one in CLAUSES for one in CLAUSE_OF.values())
+    assert [
+        one.name for one in CLAUSES for language in LANGUAGES if not find_template(language, "clauses", one.name)
+    ] == []
+    assert all(one in CLAUSES for one in CLAUSE_BY_REASON.values())
 
 
 @pytest.mark.parametrize("length", [Term(months=6), Term(years=1), Term(days=30)])
 def test_the_first_day_of_a_window_is_the_first_from_which_its_length_reaches_the_end(length):
     for end in map(date.fromordinal, range(date(2027, 12, 1).toordinal(), date(2029, 4, 1).toordinal())):
-        opens = first_day(end, length)
+        opens = find_earliest_start(end, length)
         assert add_term(day_before(opens), length) < end <= add_term(opens, length)
 
 

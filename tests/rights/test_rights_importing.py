@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from rights_harness import DAY, RightsHarness, filing, licence, profile, sale
 
 from ipchain.rights.actions import Decide, HeldLicence, Holding, Import, Oppose, Renew, Surrender
-from ipchain.rights.importing import table_for_imports
-from ipchain.rights.law import TABLES
+from ipchain.rights.importing import get_import_table
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind, OppositionMode
 from ipchain.rights.lifecycle import PHASE, Phase
 
@@ -31,7 +31,7 @@ def holding(harness, office="EM", **changes):
 @pytest.mark.parametrize("mode", OppositionMode)
 @pytest.mark.parametrize("kind", [Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN])
 def test_every_state_stays_as_it_was_imported_and_only_live_rights_can_be_sold(kind, mode):
-    for state in sorted(table_for_imports(TABLES[kind][mode]).imported, key=str):
+    for state in sorted(get_import_table(LIFE_CYCLE_TABLES[kind][mode]).imported, key=str):
         harness = RightsHarness(profile("EM", mode))
         holding(harness, kind=kind.value, state=state.value, expires_on=0)
         assert harness.status() == state.value

@@ -23,9 +23,19 @@ from ipchain.rights.actions import (
     Unfreeze,
     Use,
 )
-from ipchain.rights.law import TABLES
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Confidence, Fact, Kind, OppositionMode, Term
-from ipchain.rights.lifecycle import BY_DATE, CATEGORIES, PHASE, Event, LifeCycle, Phase, Role, State, TransitionRow
+from ipchain.rights.lifecycle import (
+    CATEGORIES,
+    DATE_DRIVEN_EVENTS,
+    PHASE,
+    Event,
+    LifeCycle,
+    Phase,
+    Role,
+    State,
+    TransitionRow,
+)
 
 CASES = tuple(product((Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN), OppositionMode))
 OPENING = {Event.FILE, Event.PUBLISH, Event.GRANT, Event.EXAMINE}
@@ -34,7 +44,7 @@ MONTHLY = {"due": (Term(months=1),), "every": Term(months=1), "runs_from": "fili
 ROWS = [
     pytest.param(kind, mode, row, id=f"{kind.value}-{mode.value}-{row.state.value or 'none'}-{row.event.value}")
     for kind, mode in CASES
-    for row in TABLES[kind][mode].rows
+    for row in LIFE_CYCLE_TABLES[kind][mode].rows
 ]
 
 
@@ -118,7 +128,7 @@ def bring_about(harness, row):
         harness.today = harness.registers.right("mark").part("EM", harness.today).lapse.day
         return
     part = harness.registers.right("mark").part("EM", harness.today)
-    if row.event in BY_DATE:
+    if row.event in DATE_DRIVEN_EVENTS:
         harness.today = {
             Event.WINDOW_PASSED: part.opposable_until,
             Event.RENEWAL_MISSED: part.expires_on,
@@ -139,8 +149,8 @@ def bring_about(harness, row):
 
 def brought_to(kind, mode, state, *needed):
     """A harness whose right is in this state, under a law that allows the needed rows."""
-    declined = TABLES[kind][mode].row(State.NONE, Event.DECLINE).to
-    if state is declined and path_to(TABLES[kind][mode], state, window=True, grace=True) is None:
+    declined = LIFE_CYCLE_TABLES[kind][mode].row(State.NONE, Event.DECLINE).to
+    if state is declined and path_to(LIFE_CYCLE_TABLES[kind][mode], state, window=True, grace=True) is None:
         harness = harness_for(kind, mode, window=True, grace=True)
         harness.must("RU", filing(kind=kind.value))
         harness.must("RU", Extend("mark", ("EM",)))
@@ -148,7 +158,7 @@ def brought_to(kind, mode, state, *needed):
         return harness
     for window, grace in product((True, False), repeat=2):
         law = {"window": window, "grace": grace}
-        path = path_to(TABLES[kind][mode], state, **law)
+        path = path_to(LIFE_CYCLE_TABLES[kind][mode], state, **law)
         if path is not None and all(can_happen(row, **law) for row in needed):
             harness = harness_for(
                 kind, mode, **law, since_2027=any(row.event in SINCE_2027 for row in (*path, *needed))
@@ -163,7 +173,7 @@ def brought_to(kind, mode, state, *needed):
 
 def lapsed(kind, mode, row):
     """A harness whose right has lapsed from the state to which this row restores it."""
-    cycle, law = TABLES[kind][mode], {"window": row.to is State.PUBLISHED, "grace": False}
+    cycle, law = LIFE_CYCLE_TABLES[kind][mode], {"window": row.to is State.PUBLISHED, "grace": False}
     missed = next(
         one
         for one in (cycle.row(row.to, Event.DUTY_MISSED), cycle.row(row.to, Event.TERM_PASSED))
@@ -179,7 +189,7 @@ def lapsed(kind, mode, row):
 @pytest.mark.sampled(8)
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
-    cycle = TABLES[kind][mode]
+    cycle = LIFE_CYCLE_TABLES[kind][mode]
     if row.event is Event.DECLINE:
         harness = harness_for(kind, mode, window=True, grace=True)
         harness.file(kind=kind.value)
@@ -198,11 +208,11 @@ def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
 
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
-    cycle = TABLES[kind][mode]
+    cycle = LIFE_CYCLE_TABLES[kind][mode]
     entered = [
         event
         for event in Event
-        if event not in {*BY_DATE, *OPENING, *SINCE_2027, Event.DECLINE, Event.UNFREEZE, Event.RESTORE}
+        if event not in {*DATE_DRIVEN_EVENTS, *OPENING, *SINCE_2027, Event.DECLINE, Event.UNFREEZE, Event.RESTORE}
     ]
     refused = 0
     for state in cycle.states():
@@ -219,13 +229,13 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
 
 @pytest.mark.sampled(4)
 @pytest.mark.parametrize(
-    "event", [e for e in Event if e not in {*BY_DATE, *OPENING, Event.DECLINE, Event.CORRECT, Event.RESTORE}]
+    "event", [e for e in Event if e not in {*DATE_DRIVEN_EVENTS, *OPENING, Event.DECLINE, Event.CORRECT, Event.RESTORE}]
 )
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_nothing_but_a_correction_or_a_restoration_follows_an_end(kind, mode, event):
-    for state in TABLES[kind][mode].states():
+    for state in LIFE_CYCLE_TABLES[kind][mode].states():
         if PHASE[state] is Phase.ENDED:
-            assert TABLES[kind][mode].row(state, event) is None
+            assert LIFE_CYCLE_TABLES[kind][mode].row(state, event) is None
 
 
 OPENED = {
@@ -243,12 +253,12 @@ OPENED = {
 
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_a_filing_opens_where_its_opposition_mode_says(kind, mode):
-    assert TABLES[kind][mode].opened.value == OPENED[kind, mode]
+    assert LIFE_CYCLE_TABLES[kind][mode].opened.value == OPENED[kind, mode]
 
 
 def test_opposition_is_possible_exactly_where_the_mode_offers_it():
     opposable = {
-        (kind, mode): {row.state.value for row in TABLES[kind][mode].rows if row.event is Event.OPPOSE}
+        (kind, mode): {row.state.value for row in LIFE_CYCLE_TABLES[kind][mode].rows if row.event is Event.OPPOSE}
         for kind, mode in CASES
     }
     assert opposable == {
@@ -286,8 +296,8 @@ def test_the_category_letter_fits_what_the_row_does(kind, mode, row):
 
 
 def test_every_kind_of_right_has_a_table_for_every_mode():
-    assert set(TABLES) == set(Kind)
-    assert all(set(tables) == set(OppositionMode) for tables in TABLES.values())
+    assert set(LIFE_CYCLE_TABLES) == set(Kind)
+    assert all(set(tables) == set(OppositionMode) for tables in LIFE_CYCLE_TABLES.values())
 
 
 FILE = TransitionRow(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "a test")

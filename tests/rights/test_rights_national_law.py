@@ -10,15 +10,15 @@ from rights_harness import DAY, RightsHarness, filing, sale
 from ipchain.rights.actions import Correct, Decide, Extend, Oppose, Renew, Surrender
 from ipchain.rights.legal_profile import Effect
 from ipchain.rights.packed_store import PackedRights
-from ipchain.scenario.data.law_editions import profiles_under
-from ipchain.scenario.data.offices import known_codes
+from ipchain.scenario.data.law_editions import load_profiles_under
+from ipchain.scenario.data.offices import list_offices_with_file
 
 EXAMINING = {"AU", "BR", "CA", "CN", "IN", "JP", "KR", "MX", "NO", "RU", "SG", "US"}
 FROM_REGISTRATION = {"BR", "CA", "CN", "JP", "KR", "MX", "US"}
 
 
 def offices(*codes, law="2026-12"):
-    return RightsHarness(*profiles_under(law, codes).values())
+    return RightsHarness(*load_profiles_under(law, codes).values())
 
 
 def part(harness, office, right="mark"):
@@ -29,7 +29,7 @@ def rival(name="copy", **other):
     return filing(name, **{"owner": "borealis", "words": "MARK", **other})
 
 
-@pytest.mark.parametrize("code", sorted(set(known_codes()) - {"EP", "IB"}))
+@pytest.mark.parametrize("code", sorted(set(list_offices_with_file()) - {"EP", "IB"}))
 def test_the_term_of_a_mark_starts_where_the_national_law_says(code):
     harness = offices("IB", code)
     harness.file("IB")
@@ -54,7 +54,7 @@ def test_an_opposition_postpones_term_grace_and_renewal():
     assert part(harness, "CN").expires_on == date(2048, 5, 5)
 
 
-@pytest.mark.parametrize("code", sorted(set(known_codes()) - {"EP"}))
+@pytest.mark.parametrize("code", sorted(set(list_offices_with_file()) - {"EP"}))
 def test_only_examining_offices_refuse_for_an_earlier_mark(code):
     harness = offices(code)
     harness.file(code)
@@ -87,9 +87,9 @@ def test_the_first_of_two_extensions_wins_even_if_both_acceptances_were_signed()
         harness.must("EM", mark)
         harness.must("EM", Extend(mark.right, ("JP",)))
     assert harness.refused("JP", rival("direct", owner="dora")) == "earlier-mark"
-    for answer in [harness.registers.answer_by_law("JP", name) for name in ("mark", "copy")]:
+    for answer in [harness.registers.build_required_answer("JP", name) for name in ("mark", "copy")]:
         harness.must("JP", answer)
-    assert harness.registers.answer_by_law("JP", "third").reason == "earlier-mark"
+    assert harness.registers.build_required_answer("JP", "third").reason == "earlier-mark"
     harness.answer_all()
     assert [harness.status("JP", name) for name in ("mark", "copy", "third")] == ["registered", "refused", "refused"]
     assert [one.effect.facts for one in harness.registers.effects("JP", DAY)][1:] == [
@@ -152,7 +152,7 @@ def test_new_law_applies_to_later_entries_only():
     harness.file("JP")
     harness.must("JP", rival())
     harness.must("JP", sale("aurora", "cato"))
-    harness.registers.change_law(profiles_under("2026-12", harness.profiles))
+    harness.registers.change_law(load_profiles_under("2026-12", harness.profiles))
 
     harness.file("PL", "new", kind="design")
     assert [harness.do("PL", Oppose(name, "cato", "")).outcome for name in ("old", "new")] == ["refused", "pending"]

@@ -9,7 +9,7 @@ from rights_harness import RightsHarness, filing, licence, refusal, sale
 
 from ipchain.checkers.second_reading.due_dates import DueDates
 from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
-from ipchain.office.trace_events import executed
+from ipchain.office.trace_events import build_entry_event
 from ipchain.random_streams import RandomStream
 from ipchain.rights import law, packed_store, right, routes
 from ipchain.rights.actions import Answer, Decide, Extend, HandOver, Oppose, Renew, Surrender
@@ -292,11 +292,11 @@ def violations(seed):
     checkers = DueDates(harness.profiles), LifeCycleRespected(harness.profiles)
     for height in range(1, 120):
         entry = drawn_entry(harness, draw)
-        event = executed("EM", height, 0, entry, harness.submit(entry)[0])
+        event = build_entry_event("EM", height, 0, entry, harness.submit(entry)[0])
         for checker in checkers:
             checker.observe(height, event)
     for held in map(harness.registers.right, harness.registers.rights()):
-        assert packed_store.unpacked(packed_store.packed(held)) == held
+        assert packed_store.unpack_right(packed_store.pack_right(held)) == held
     return [checker.tally.breach for checker in checkers if checker.tally.breach]
 
 
@@ -313,11 +313,11 @@ def route_with(name, **changed):
 @pytest.mark.parametrize(
     "plant",
     [
-        lambda patch: patch.setattr(law, "last_day", lambda start, length, _: add_term(start, length)),
+        lambda patch: patch.setattr(law, "compute_last_day", lambda start, length, _: add_term(start, length)),
         lambda patch: patch.setattr(law.KindLaw, "term_over", lambda _, start, length: add_term(start, length)),
         lambda patch: patch.setattr(right.Right, "fall", lambda *_: None),
         lambda patch: patch.setattr(right.Right, "before", lambda self, _: self),
-        lambda patch: patch.setattr(right, "rewound", lambda part, _=None: part),
+        lambda patch: patch.setattr(right, "rewind_part", lambda part, _=None: part),
         lambda patch: patch.setattr(law.KindLaw, "last_day_of", lambda _, day: day),
         route_with("madrid", fate=Term(months=1)),
         route_with("madrid", term=Term(years=9)),

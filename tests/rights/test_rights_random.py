@@ -5,7 +5,7 @@ from drawn_entries import FIRST_VERBS, KINDS, OFFICES, play
 
 from ipchain.rights import dealing, parts
 from ipchain.rights import packed_store as shelf
-from ipchain.rights.law import TABLES
+from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
 
@@ -33,7 +33,7 @@ def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_sa
 @pytest.mark.parametrize("seed", SEEDS)
 def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypatch):
     """Offices that share a memory hold them as they are."""
-    monkeypatch.setattr(shelf, "NEWEST", 1)
+    monkeypatch.setattr(shelf, "MIN_UNPACKED_RIGHTS", 1)
     harness, _ = play(seed)
     packed, plain = harness.registers, Registers(harness.profiles, {})
     for height, batch in enumerate(harness.batches, start=1):
@@ -70,7 +70,7 @@ def caught_within(seeds=range(40)):
 class TestPlantedFaultsAreSeen:
     @pytest.mark.slow
     def test_a_register_that_forgets_what_collides(self, monkeypatch):
-        monkeypatch.setattr(dealing, "collisions", lambda *_: ())
+        monkeypatch.setattr(dealing, "find_conflicting_licences", lambda *_: ())
         assert isinstance(caught_within(), AssertionError)
 
     @pytest.mark.slow
@@ -84,17 +84,17 @@ class TestPlantedFaultsAreSeen:
         assert isinstance(caught_within(), AssertionError)
 
     def test_a_division_that_leaves_the_goods_with_both(self, monkeypatch):
-        whole = dealing._divided
+        whole = dealing._divide_right
 
         def keeps(case, right, part, goods, title):
             ruling = whole(case, right, part, goods, title)
             return dealing.Entered(right, divided=ruling.divided)
 
-        monkeypatch.setattr(dealing, "_divided", keeps)
+        monkeypatch.setattr(dealing, "_divide_right", keeps)
         assert isinstance(caught_within(), AssertionError)
 
     def test_a_sale_that_reuses_a_spent_version(self, monkeypatch):
-        real = dealing.transferred
+        real = dealing.transfer_share
 
         def stuck(title, assignor, assignee, share):
             after = real(title, assignor, assignee, share)
@@ -103,7 +103,7 @@ class TestPlantedFaultsAreSeen:
             tokens = tuple(dealing.replace(token, version=1) for token in after.tokens)
             return dealing.replace(after, tokens=tokens)
 
-        monkeypatch.setattr(dealing, "transferred", stuck)
+        monkeypatch.setattr(dealing, "transfer_share", stuck)
         assert isinstance(caught_within(), AssertionError)
 
     def test_acts_without_a_row(self, monkeypatch):
@@ -116,4 +116,4 @@ class TestPlantedFaultsAreSeen:
 
 
 def test_the_tables_used_here_are_those_of_the_kinds():
-    assert {Kind(word) for word in KINDS} <= set(TABLES)
+    assert {Kind(word) for word in KINDS} <= set(LIFE_CYCLE_TABLES)

@@ -60,7 +60,7 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         assert harness.view().statuses == (("EM", "published"),)
         assert harness.view().awaiting == ("RU", "AU")
         assert harness.registers.awaiting("RU") == harness.registers.awaiting("AU") == ("mark",)
-        answer = harness.must("RU", harness.registers.answer_by_law("RU", "mark"))
+        answer = harness.must("RU", harness.registers.build_required_answer("RU", "mark"))
         assert (answer.changed, answer.status_before, answer.status_after) == (("RU",), "", "registered")
         assert harness.registers.awaiting("RU") == ()
         assert harness.registers.awaiting("AU") == ("mark",)
@@ -69,7 +69,7 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         harness = RightsHarness(profile("EM"), profile("RU", kinds=(Kind.PATENT,)), profile("AU", stated=()))
         harness.file()
         harness.must("EM", Extend("mark", ("RU", "AU")))
-        russian, australian = (harness.registers.answer_by_law(office, "mark") for office in ("RU", "AU"))
+        russian, australian = (harness.registers.build_required_answer(office, "mark") for office in ("RU", "AU"))
         assert (russian.accept, russian.reason) == (False, "kind-not-kept")
         assert (australian.accept, australian.reason) == (False, "law-not-stated")
         harness.must("RU", russian)
@@ -81,7 +81,7 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         harness = RightsHarness()
         harness.file()
         for right in ("mark", "nothing"):
-            unasked = harness.registers.answer_by_law("RU", right)
+            unasked = harness.registers.build_required_answer("RU", right)
             assert (unasked.accept, unasked.reason) == (False, "not-designated")
         assert harness.registers.awaiting("ZZ") == ()
 

@@ -8,7 +8,7 @@ from rights_harness import DAY, RightsHarness, profile
 from ipchain.rights.actions import Decide, Oppose, Renew, Surrender
 from ipchain.rights.legal_profile import OppositionMode
 from ipchain.rights.lifecycle import State
-from ipchain.rights.settling import opposed_while, protected_on, settled_on
+from ipchain.rights.settling import find_first_protected_day, find_opposition_phase, find_settlement_date
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
 CLOSES = date(2026, 4, 1)
@@ -25,7 +25,7 @@ def filed(mode, window=...):
 def told(harness):
     """(protected, settled) as of the harness's day."""
     part = harness.registers.right("mark").part("EM", harness.today)
-    return protected_on(part), settled_on(part, harness.mode, harness.today)
+    return find_first_protected_day(part), find_settlement_date(part, harness.mode, harness.today)
 
 
 def on(harness, day):
@@ -105,8 +105,8 @@ def test_a_renewal_or_an_expiry_much_later_moves_nothing():
 @pytest.mark.parametrize(("mode", "phase"), [(PRE, "pending"), (POST, "protected")])
 def test_opposed_means_pending_at_one_office_and_protected_at_another(mode, phase):
     part = opposed(mode, upheld=False).registers.right("mark").part("EM", date(2026, 3, 1))
-    assert opposed_while(part) == phase
-    assert opposed_while(filed(mode).registers.right("mark").part("EM", date(2026, 3, 1))) == ""
+    assert find_opposition_phase(part) == phase
+    assert find_opposition_phase(filed(mode).registers.right("mark").part("EM", date(2026, 3, 1))) == ""
 
 
 def test_the_states_are_told_with_their_days_those_of_the_calendar_too():

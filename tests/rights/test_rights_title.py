@@ -5,34 +5,34 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ipchain.errors import InvariantViolation
-from ipchain.rights.title import Title, Token, sole_title, transferred
+from ipchain.rights.title import Title, Token, sole_title, transfer_share
 
 HALF = Fraction(1, 2)
 
 
 def test_a_sale_of_the_whole_makes_the_next_version_of_the_token():
-    sold = transferred(sole_title("aurora"), "aurora", "borealis", Fraction(1))
+    sold = transfer_share(sole_title("aurora"), "aurora", "borealis", Fraction(1))
     assert sold.tokens == (Token(1, 2, "borealis", Fraction(1)),)
     assert sold.owners() == (("borealis", 1, 1),)
 
 
 def test_a_sale_of_a_share_leaves_the_rest_under_a_new_version():
-    sold = transferred(sole_title("aurora"), "aurora", "borealis", Fraction(1, 3))
+    sold = transfer_share(sole_title("aurora"), "aurora", "borealis", Fraction(1, 3))
     assert sold.tokens == (Token(1, 2, "aurora", Fraction(2, 3)), Token(2, 1, "borealis", Fraction(1, 3)))
     assert sold.owners() == (("aurora", 2, 3), ("borealis", 1, 3))
 
 
 def test_what_somebody_does_not_own_cannot_be_sold():
-    sold = transferred(sole_title("aurora"), "aurora", "borealis", HALF)
-    assert transferred(sold, "aurora", "carpathia", Fraction(2, 3)) is None
-    assert transferred(sold, "carpathia", "aurora", Fraction(1, 100)) is None
+    sold = transfer_share(sole_title("aurora"), "aurora", "borealis", HALF)
+    assert transfer_share(sold, "aurora", "carpathia", Fraction(2, 3)) is None
+    assert transfer_share(sold, "carpathia", "aurora", Fraction(1, 100)) is None
 
 
 def test_shares_of_several_tokens_are_sold_together():
-    title = transferred(sole_title("aurora"), "aurora", "borealis", HALF)
-    title = transferred(title, "borealis", "carpathia", Fraction(1, 4))
-    title = transferred(title, "aurora", "carpathia", HALF)
-    sold = transferred(title, "carpathia", "daintree", Fraction(5, 8))
+    title = transfer_share(sole_title("aurora"), "aurora", "borealis", HALF)
+    title = transfer_share(title, "borealis", "carpathia", Fraction(1, 4))
+    title = transfer_share(title, "aurora", "carpathia", HALF)
+    sold = transfer_share(title, "carpathia", "daintree", Fraction(5, 8))
     assert sold.share_of("daintree") == Fraction(5, 8)
     assert sold.share_of("carpathia") == Fraction(1, 8)
     assert sold.share_of("borealis") == Fraction(1, 4)
@@ -69,7 +69,7 @@ def test_no_sequence_of_sales_loses_or_doubles_a_share(sales):
         if assignor == assignee:
             continue
         had = title.share_of(assignor), title.share_of(assignee)
-        after = transferred(title, assignor, assignee, share)
+        after = transfer_share(title, assignor, assignee, share)
         if after is None:
             assert had[0] < share
             continue

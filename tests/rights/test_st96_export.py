@@ -16,12 +16,14 @@ from ipchain.api.export import export, table
 from ipchain.cli.app import main
 from ipchain.register_files import st96
 from ipchain.rights.actions import Challenge, Decide, Holding, Import, Oppose, Particulars, Pledge, encode_action
-from ipchain.rights.law import laws_of
+from ipchain.rights.law import build_office_laws
 
 
 def trip(harness):
     day = max(harness.today, harness.registers.today)
-    return round_trip(list(harness.registers.extracts(harness.profiles, day)), day, {}, laws_of(harness.profiles))
+    return round_trip(
+        list(harness.registers.extracts(harness.profiles, day)), day, {}, build_office_laws(harness.profiles)
+    )
 
 
 @pytest.mark.slow

@@ -5,17 +5,17 @@ from datetime import date
 
 import pytest
 
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.lifecycle import Event, State
-from ipchain.rights.parts import RegisterPart, existing_part, moved, new_office_record, protected_state
-from ipchain.scenario.data.law_editions import InvalidLaw, profiles_under
+from ipchain.rights.parts import RegisterPart, apply_event, complete_imported_part, get_protected_state, open_part
+from ipchain.scenario.data.law_editions import InvalidLaw, load_profiles_under
 
 DAY = date.fromisoformat
 
 
 def profile(code, law="2027-02"):
-    return profiles_under(law, [code])[code]
+    return load_profiles_under(law, [code])[code]
 
 
 def corrected(edition, path, value):
@@ -23,9 +23,11 @@ def corrected(edition, path, value):
 
 
 def last_day_of_import(code, kind, filed, registered, today, law="2027-02"):
-    rules = office_law(profile(code, law)).kinds[Kind(kind)]
-    part = RegisterPart(code, rules.cycle, protected_state(rules.cycle), "1", DAY(filed))
-    part = existing_part(part, rules, DAY(today), published_on=None, registered_on=DAY(registered), expires_on=None)
+    rules = build_office_law(profile(code, law)).kinds[Kind(kind)]
+    part = RegisterPart(code, rules.cycle, get_protected_state(rules.cycle), "1", DAY(filed))
+    part = complete_imported_part(
+        part, rules, DAY(today), published_on=None, registered_on=DAY(registered), expires_on=None
+    )
     return str(part.stated(part.expires_on))
 
 
@@ -48,9 +50,9 @@ def test_an_imported_right_has_the_terms_of_its_days(code, kind, filed, register
 
 
 def test_a_later_grant_can_bring_a_right_under_the_newer_law():
-    rules = office_law(profile("US")).kinds[Kind.PATENT]
-    filed = new_office_record("US", rules, "1", DAY("1977-02-01"), DAY("1977-02-01"))
-    granted = moved(filed, rules, Event.DECIDE_FOR, DAY("1978-06-13"))
+    rules = build_office_law(profile("US")).kinds[Kind.PATENT]
+    filed = open_part("US", rules, "1", DAY("1977-02-01"), DAY("1977-02-01"))
+    granted = apply_event(filed, rules, Event.DECIDE_FOR, DAY("1978-06-13"))
     assert (granted.state, granted.stated(granted.expires_on)) == (State.IN_FORCE, DAY("1997-02-01"))
 
 

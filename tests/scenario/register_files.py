@@ -7,7 +7,7 @@ from datetime import date
 
 from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import Hints
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 
 TODAY = date(2026, 12, 1)
@@ -18,7 +18,9 @@ def read(files, office="", **hints):
     """Read one text, or several by name."""
     named = files if isinstance(files, dict) else {"marks.csv": files}
     raw = tuple((name, text if isinstance(text, bytes) else text.encode()) for name, text in named.items())
-    return read_register(raw, Hints(**hints), office_law(load_profile(office or "DE").legal), TODAY, office=office)
+    return read_register(
+        raw, Hints(**hints), build_office_law(load_profile(office or "DE").legal), TODAY, office=office
+    )
 
 
 def table(*rows):

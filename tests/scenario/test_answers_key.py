@@ -3,7 +3,7 @@
 import pytest
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import cells_of, examine, load, parse
+from ipchain.scenario.loader import examine, load, load_all_cells, parse
 
 FILE = """\
 ipchain: 1
@@ -66,5 +66,5 @@ def test_a_script_can_still_move_the_central_database_of_a_shipped_file():
 def test_in_a_comparison_only_the_cells_with_the_check_have_the_mark():
     compared = load("two-stories", overrides=("answers=bft-stays-correct",))
     for scenario in (compared, parse(dump_resolved_yaml(compared), "again")[0]):
-        marked = {dict(cell.cell)["consensus"] for cell in cells_of(scenario) if marks(cell)}
+        marked = {dict(cell.cell)["consensus"] for cell in load_all_cells(scenario) if marks(cell)}
         assert marked == {"pbft", "hotstuff"}

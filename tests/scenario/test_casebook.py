@@ -9,13 +9,13 @@ import pytest
 import ipchain
 from ipchain.cli.app import main
 from ipchain.rights.reasons import REASONS
-from ipchain.scenario.data.offices import known_codes
-from ipchain.scenario.files import find, shipped_cases, shipped_scenarios
+from ipchain.scenario.data.offices import list_offices_with_file
+from ipchain.scenario.files import find_scenario, list_shipped_cases, list_shipped_scenarios
 from ipchain.scenario.loader import parse
-from ipchain.sentences.catalogue import section
+from ipchain.sentences.catalogue import load_section
 from ipchain.trace import EntryExecuted
 
-CASES = {name.rpartition("/")[2]: file.read_text(encoding="utf-8") for name, file in shipped_cases()}
+CASES = {name.rpartition("/")[2]: file.read_text(encoding="utf-8") for name, file in list_shipped_cases()}
 DAY = re.compile(r"(?:calendar: (\S+)|jump: (\d+) days?\}?) +# (\w+day)(?: (\S+))?$", re.MULTILINE)
 OF_TIME = re.compile(r"too-late|too-early|window-|route-closed|life-cycle|longest-term|term-beyond")
 TOLD_DAY = re.compile(r"(first|last) day( of the right)?: \d+ \w+ \d{4}")
@@ -93,9 +93,9 @@ def test_a_refusal_without_its_rule_or_its_day_is_found():
 
 @pytest.mark.parametrize("name", [name for name, text in CASES.items() if "Not modelled: " in text])
 def test_a_case_outside_the_model_gets_its_note_in_the_run_and_in_explain(name, capsys):
-    said = section("en", "left-out")[re.search(r"Not modelled: (\S+)", CASES[name])[1]]
+    said = load_section("en", "left-out")[re.search(r"Not modelled: (\S+)", CASES[name])[1]]
     assert any(said in one.en for one in ipchain.run(name).answer.left_out)
-    assert main(["explain", find(name).path]) == 0
+    assert main(["explain", find_scenario(name).path]) == 0
     assert said in capsys.readouterr().out
 
 
@@ -123,7 +123,7 @@ def test_a_case_fails_under_a_wrong_fact(tmp_path, name, office, path, value):
 
 
 def test_no_name_stands_twice_among_cases_and_scenarios():
-    names = [name.rpartition("/")[2] for name, _ in (*shipped_cases(), *shipped_scenarios(with_large=True))]
+    names = [name.rpartition("/")[2] for name, _ in (*list_shipped_cases(), *list_shipped_scenarios(with_large=True))]
     assert len(names) == len(set(names))
 
 
@@ -132,7 +132,7 @@ def test_the_list_gives_question_office_and_source(capsys):
     assert main(["list", "cases", "--json"]) == 0
     rows = {row["name"]: row for row in json.loads(capsys.readouterr().out)}
     assert len(rows) == len(CASES)
-    assert all(row["source"] and row["office"] in known_codes() for row in rows.values())
+    assert all(row["source"] and row["office"] in list_offices_with_file() for row in rows.values())
     assert len({row["office"] for row in rows.values()}) >= 12
     row = rows["periods/priority-sunday"]
     assert (row["question"][:13], row["office"], row["source"]) == (
@@ -144,9 +144,9 @@ def test_the_list_gives_question_office_and_source(capsys):
 
 def test_a_case_can_be_copied_and_a_file_of_its_name_wins(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    assert find("seizure").path == "interests/seizure"
+    assert find_scenario("seizure").path == "interests/seizure"
     assert main(["scenarios", "copy", "seizure"]) == 0
-    assert find("seizure").path == "seizure.ipchain.yaml"
+    assert find_scenario("seizure").path == "seizure.ipchain.yaml"
 
 
 def test_the_european_patent_office_is_unknown_to_the_earlier_edition():

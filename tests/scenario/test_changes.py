@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.scenario.changes import Unplayable, change_of, changed
+from ipchain.scenario.changes import Unplayable, apply_change, parse_change
 from ipchain.scenario.loader import load, reread
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario_driver.random_faults import expand_random_faults
 
 OWNER = Question("owner", right="aurora-mark")
 STORM = "faults=[{id: storm, chaos: {count: 3, between: [1 min, 2 min]}}, {id: stop, at: 3 min, for: 5 s, crash: RU}]"
@@ -15,7 +15,7 @@ STORM = "faults=[{id: storm, chaos: {count: 3, between: [1 min, 2 min]}}, {id: s
 
 def after(text, scenario=None, question=OWNER, **moments):
     scenario = scenario or load("cable-cut")
-    return changed(scenario, change_of(text, scenario, question, reread), moments)
+    return apply_change(scenario, parse_change(text, scenario, question, reread), moments)
 
 
 def step(scenario, name):
@@ -50,14 +50,14 @@ def test_a_moment_replaces_the_waiting():
 
 
 def test_a_setting_keeps_the_seed_and_the_drawn_faults_of_a_run():
-    drawn = with_chaos(replace(load("cable-cut", overrides=[STORM, "expect=[]"]), seed=9))
+    drawn = expand_random_faults(replace(load("cable-cut", overrides=[STORM, "expect=[]"]), seed=9))
     story = after("stop.for=9 s", drawn)
     assert (story.seed, story.faults[0].for_us, story.faults[1:]) == (9, 9_000_000, drawn.faults[1:])
     assert after("central=AU", drawn).faults == drawn.faults
 
 
 def test_random_faults_go_together_or_singly():
-    drawn = with_chaos(load("cable-cut", overrides=[STORM, "expect=[]"]))
+    drawn = expand_random_faults(load("cable-cut", overrides=[STORM, "expect=[]"]))
     assert [one.id for one in after("storm", drawn).faults] == ["stop"]
     assert [one.id for one in after("storm-2", drawn).faults] == ["stop", "storm-1", "storm-3"]
 
@@ -67,7 +67,7 @@ def test_the_steps_of_a_thief_go_with_the_theft():
 
 
 def test_a_setting_that_the_story_has_is_empty():
-    assert change_of("consensus.model=raft", load("cable-cut"), OWNER, reread).is_empty
+    assert parse_change("consensus.model=raft", load("cable-cut"), OWNER, reread).is_empty
 
 
 @pytest.mark.sampled(2)

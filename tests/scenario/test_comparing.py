@@ -11,7 +11,7 @@ from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import cell_of, cells_of, examine, load, load_text, parse, text_of
+from ipchain.scenario.loader import examine, load, load_all_cells, load_cell, load_text, parse, to_scenario_text
 from ipchain.scenario.sections.comparison import Cell
 from ipchain.scenario.sections.expectations import Runs
 
@@ -97,7 +97,7 @@ def test_what_is_said_is_taken():
 
 
 def test_the_wall_time_is_that_of_the_whole_and_a_run_keeps_its_own_bound():
-    (first, *_) = cells_of(valid_scenario(f"{VARIANTS}{AXES}budget: {{wall_time: 3 s, events: 100}}"))
+    (first, *_) = load_all_cells(valid_scenario(f"{VARIANTS}{AXES}budget: {{wall_time: 3 s, events: 100}}"))
     assert (first.budget.wall_time_us, first.budget.events) == (600_000_000, 100)
 
 
@@ -113,7 +113,7 @@ def test_the_wall_time_is_that_of_the_whole_and_a_run_keeps_its_own_bound():
 )
 def test_a_cell_is_the_scenario_with_its_variants_written_in_their_place(cell, consensus, network):
     scenario = valid_scenario(VARIANTS + AXES)
-    found = {Cell(one.cell).name: one for one in cells_of(scenario)}[cell]
+    found = {Cell(one.cell).name: one for one in load_all_cells(scenario)}[cell]
     plain = valid_scenario(f"offices: [EM, RU, AU, KR]\nconsensus: {consensus}\nnetwork: {network}")
     for key in ("offices", "parties", "consensus", "governance", "network", "load", "faults", "duration_us"):
         assert getattr(found, key) == getattr(plain, key)
@@ -121,12 +121,12 @@ def test_a_cell_is_the_scenario_with_its_variants_written_in_their_place(cell, c
 
 def test_the_scenario_of_the_file_is_that_of_its_baseline():
     scenario = valid_scenario(f"{VARIANTS}{AXES}  baseline: {{consensus: pbft, network: far}}")
-    baseline = {Cell(one.cell).name: one for one in cells_of(scenario)}["pbft+far"]
+    baseline = {Cell(one.cell).name: one for one in load_all_cells(scenario)}["pbft+far"]
     assert replace(scenario, compare=None, cell=baseline.cell) == baseline
 
 
 def test_an_expectation_stays_in_the_cells_it_is_for_under_its_name_in_the_whole_file():
-    cells = {Cell(one.cell).name: one for one in cells_of(valid_scenario(VARIANTS + AXES + EXPECT))}
+    cells = {Cell(one.cell).name: one for one in load_all_cells(valid_scenario(VARIANTS + AXES + EXPECT))}
     asked = {name: [one.id for one in cell.expect] for name, cell in cells.items()}
     assert asked == {
         "raft+near": ["check-1", "raft-only"],
@@ -158,10 +158,10 @@ def test_a_scenario_can_be_read_again_from_what_was_carried_along(tmp_path):
     scenario, problems = examine(path, overrides=("duration=7 min",))
     assert problems == ()
     assert [name for name, _ in scenario.beside] == ["base.ipchain.yaml", "delays.csv"]
-    text = text_of(scenario)
+    text = to_scenario_text(scenario)
     (tmp_path / "base.ipchain.yaml").unlink()
     assert load_text(text) == scenario
-    assert [cell_of(text, cell.choice) for cell in scenario.compare.cells] == list(cells_of(scenario))
+    assert [load_cell(text, cell.choice) for cell in scenario.compare.cells] == list(load_all_cells(scenario))
     with pytest.raises(ScenarioError, match="was not carried along"):
         load_text(replace(text, beside=()))
 
@@ -210,7 +210,7 @@ def test_an_override_of_what_varies_would_change_nothing_and_is_refused():
     assert problem.text().startswith("--set:1:1  error E209  'consensus' varies from cell to cell")
     scenario, problems = parse(text, "x", overrides=("variants.consensus.raft.heartbeat=200 ms",))
     assert problems == ()
-    assert cells_of(scenario)[0].consensus.settings.heartbeat_us == 200_000
+    assert load_all_cells(scenario)[0].consensus.settings.heartbeat_us == 200_000
 
 
 def test_more_is_compared_with_permission(tmp_path):
@@ -253,7 +253,7 @@ def test_a_comparison_written_out_is_the_same_comparison(piece):
     again, problems = parse(dump_resolved_yaml(scenario), "x")
     assert [one.text() for one in problems if one.severity == "error"] == []
     assert again.compare == scenario.compare
-    for one, other in zip(cells_of(scenario), cells_of(again), strict=True):
+    for one, other in zip(load_all_cells(scenario), load_all_cells(again), strict=True):
         assert one.cell == other.cell
         for key in ("consensus", "governance", "network", "duration_us", "budget", "offices"):
             assert getattr(one, key) == getattr(other, key)
@@ -263,7 +263,7 @@ def test_a_comparison_written_out_is_the_same_comparison(piece):
 
 def test_a_cell_written_out_is_a_scenario_by_itself_and_says_where_its_values_came_from():
     scenario = valid_scenario(VARIANTS + AXES + EXPECT)
-    cell = cells_of(scenario)[1]
+    cell = load_all_cells(scenario)[1]
     text = dump_resolved_yaml(cell)
     lines = {line.split(":")[0].strip(): line for line in text.splitlines()}
     source = scenario.source.decode().splitlines()
@@ -284,4 +284,4 @@ def test_explaining_a_comparison_says_what_varies_and_tells_the_story_of_the_bas
 
 def test_a_scenario_that_compares_nothing_is_its_only_cell():
     scenario = load("healthy")
-    assert cells_of(scenario) == (scenario,)
+    assert load_all_cells(scenario) == (scenario,)

@@ -4,8 +4,13 @@ import pytest
 from small_scenario import whole
 from wording import wording
 
-from ipchain.identity.confidential import BUCKET_BYTES, MOST_TEXT_BYTES, buckets_of, stand_in
-from ipchain.scenario.describing.writer import dump_resolved_yaml, kept_beside, kept_source, without_secrets
+from ipchain.identity.confidential import BUCKET_BYTES, MAX_TEXT_BYTES, count_buckets, make_placeholder_text
+from ipchain.scenario.describing.writer import (
+    dump_resolved_yaml,
+    list_files_to_store,
+    redact_secrets,
+    select_source_to_store,
+)
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.steps import Confidential, Disclose
@@ -28,27 +33,31 @@ def test_a_text_is_read_and_never_written_again():
     assert SECRET not in repr(scenario.steps)
     assert scenario.steps[0].say.endswith(wording("caption.readers", step="", offices="EUIPO and Rospatent"))
 
-    for kept in (dump_resolved_yaml(scenario).encode(), kept_source(scenario), without_secrets(scenario).source):
+    for kept in (
+        dump_resolved_yaml(scenario).encode(),
+        select_source_to_store(scenario),
+        redact_secrets(scenario).source,
+    ):
         assert SECRET.encode() not in kept
         assert b"confidential: {to: [EM, RU], withheld: 1}" in kept
     again, problems = parse(dump_resolved_yaml(scenario), "x")
     assert problems == ()
-    assert again.steps[0].confidential == Confidential(("EM", "RU"), stand_in(1))
+    assert again.steps[0].confidential == Confidential(("EM", "RU"), make_placeholder_text(1))
     assert "withheld: 1" in dump_resolved_yaml(again)
 
 
 def test_a_scenario_without_secrets_is_kept_as_it_was_written():
     scenario, _ = parse(whole("x-note: nothing to hide"), "x")
 
-    assert kept_source(scenario) == scenario.source
-    assert without_secrets(scenario) is scenario
+    assert select_source_to_store(scenario) == scenario.source
+    assert redact_secrets(scenario) is scenario
 
 
 def test_a_text_in_utf_16_is_found_too():
     scenario, problems = parse(text().encode("utf-16"), "x")
 
     assert problems == ()
-    assert SECRET.encode() not in kept_source(scenario).replace(b"\0", b"")
+    assert SECRET.encode() not in select_source_to_store(scenario).replace(b"\0", b"")
 
 
 def test_a_file_beside_it_that_tells_is_not_kept(tmp_path):
@@ -59,14 +68,18 @@ def test_a_file_beside_it_that_tells_is_not_kept(tmp_path):
     scenario = load(tmp_path / "more.ipchain.yaml")
 
     assert scenario.steps[0].confidential.text == SECRET
-    assert kept_beside(scenario) == ()
-    assert SECRET.encode() not in without_secrets(scenario).source
-    assert without_secrets(scenario).beside == ()
+    assert list_files_to_store(scenario) == ()
+    assert SECRET.encode() not in redact_secrets(scenario).source
+    assert redact_secrets(scenario).beside == ()
 
 
-@pytest.mark.parametrize("size", [0, 1, 200, 220, 256, 1_000, MOST_TEXT_BYTES])
+@pytest.mark.parametrize("size", [0, 1, 200, 220, 256, 1_000, MAX_TEXT_BYTES])
 def test_a_stand_in_is_as_long_as_the_text_looks(size):
-    assert buckets_of(stand_in(buckets_of("x" * size))) == buckets_of("x" * size) == (size + 38) // BUCKET_BYTES + 1
+    assert (
+        count_buckets(make_placeholder_text(count_buckets("x" * size)))
+        == count_buckets("x" * size)
+        == (size + 38) // BUCKET_BYTES + 1
+    )
 
 
 @pytest.mark.parametrize(

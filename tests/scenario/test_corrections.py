@@ -9,13 +9,13 @@ from hypothesis import strategies as st
 from small_scenario import whole
 
 from ipchain.cli.check import check
-from ipchain.cli.filing import action_of
+from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
 from ipchain.problems import render
 from ipchain.rights.calendar import add_term
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.scenario.reading.repair import rewritten
+from ipchain.scenario.reading.repair import rewrite_with_fixes
 
 FILING = "register: {right: m, kind: %s, at_office: %s, owner: %s}"
 FILED = FILING % ("trade-mark", "EM", "aurora")
@@ -23,7 +23,7 @@ INVENTED = "offices: {EM: {}, RU: {}, QX: {name: Examplia, near: %s}}\nfaults: [
 
 
 def fixed(text):
-    return rewritten(text.encode(), "x", parse(text, "x")[1]).decode()
+    return rewrite_with_fixes(text.encode(), "x", parse(text, "x")[1]).decode()
 
 
 def without_remarks(scenario):
@@ -247,4 +247,4 @@ def test_the_command_keeps_encoding_line_ends_permissions_and_the_base(tmp_path,
 def test_a_filing_at_a_real_office_is_never_corrected(words):
     act, *details = words.split()
     with pytest.raises(UsageError, match=r"trademark|EUIPO|'em'|EM"):
-        action_of(act, ("right=m", *details))
+        parse_action(act, ("right=m", *details))

@@ -10,7 +10,7 @@ from ipchain.register_files.delimited import read_table
 from ipchain.scenario.data.delay_table import read_delays
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
-from ipchain.scenario.sections.network import delays_between
+from ipchain.scenario.sections.network import compute_delays
 
 FOLDER = Path(__file__).parent / "data" / "delays"
 
@@ -18,7 +18,7 @@ FOLDER = Path(__file__).parent / "data" / "delays"
 @pytest.mark.parametrize("name", sorted(path.name for path in FOLDER.glob("*.csv")))
 def test_a_scenario_uses_and_names_the_table_that_it_is_given(name):
     scenario = load(FOLDER / "measured.yaml", overrides=(f"network.delays={name}",))
-    delays = delays_between(scenario.offices, scenario.network)
+    delays = compute_delays(scenario.offices, scenario.network)
     assert (delays["EM", "JP"], delays["JP", "EM"], delays["AU", "EM"], delays["JP", "AU"]) == (
         121_500,
         121_500,
@@ -82,5 +82,5 @@ def test_rows_keep_their_text_and_line_in_every_encoding(encoding, separator):
 def test_the_process_of_an_office_gets_the_delays_without_the_file(tmp_path):
     scenario = load(FOLDER / "measured.yaml", overrides=("network.links=[{between: [EM, AU], loss: 1 %}]",))
     network = RunLayout.of(scenario, "net", tmp_path).scenario().network
-    assert delays_between(scenario.offices, network) == delays_between(scenario.offices, scenario.network)
+    assert compute_delays(scenario.offices, network) == compute_delays(scenario.offices, scenario.network)
     assert {(link.first, link.second) for link in network.links if link.loss} == {("EM", "AU"), ("AU", "EM")}

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.scenario.data.distances import EARTH_RADIUS_M, LEAST_DELAY_US, distance_m, one_way_delay_us
+from ipchain.scenario.data.distances import EARTH_RADIUS_M, MIN_DELAY_US, distance_m, one_way_delay_us
 
 LATITUDES = st.integers(-90_000_000, 90_000_000)
 LONGITUDES = st.integers(-180_000_000, 180_000_000)
@@ -60,4 +60,4 @@ def test_a_longer_detour_takes_longer_in_proportion():
 
 
 def test_two_offices_of_one_city_are_not_at_no_distance():
-    assert one_way_delay_us(5, 5, 5, 5) == LEAST_DELAY_US
+    assert one_way_delay_us(5, 5, 5, 5) == MIN_DELAY_US

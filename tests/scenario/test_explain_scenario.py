@@ -10,12 +10,12 @@ from small_scenario import whole
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.completing.captions import step_caption
-from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.data.offices import known_codes, load_profile
-from ipchain.scenario.describing.error_pages import error_pages
-from ipchain.scenario.describing.explain import explain, explain_scenario, explain_word, timeline
-from ipchain.scenario.describing.lexicon import lexicon
+from ipchain.scenario.completing.captions import format_step_caption
+from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
+from ipchain.scenario.describing.error_pages import load_error_pages
+from ipchain.scenario.describing.explain import explain, explain_scenario, explain_word, format_timeline
+from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.sections.steps import STEP, License
 
@@ -154,7 +154,7 @@ def test_the_timeline_puts_steps_under_what_they_wait_for():
         ),
         "x",
     )
-    assert timeline(scenario) == [
+    assert format_timeline(scenario) == [
         " 0:30  Aurora Foods files the patent r at EUIPO.",
         "       after a  EUIPO issues a certificate on r.",
         " 1:00  Rospatent is asked about r.",
@@ -163,7 +163,7 @@ def test_the_timeline_puts_steps_under_what_they_wait_for():
 
 
 @pytest.mark.sampled(2)
-@pytest.mark.parametrize("code", error_pages())
+@pytest.mark.parametrize("code", load_error_pages())
 def test_every_code_has_a_page_that_can_be_read(code):
     page = explain(code.lower())
     assert page.startswith(f"{code}  ")
@@ -192,7 +192,7 @@ def test_words_of_every_kind_are_known(word):
 
 @pytest.mark.slow
 def test_every_word_of_the_format_can_be_explained():
-    for word in lexicon():
+    for word in build_lexicon():
         assert explain_word(word)
 
 
@@ -210,7 +210,7 @@ def test_a_list_of_words_says_which_of_them_cannot_be_used_yet():
 
 
 def test_every_kind_of_right_is_kept_by_a_shipped_office():
-    kept = {kind for code in known_codes() for kind in load_profile(code).legal.kinds}
+    kept = {kind for code in list_offices_with_file() for kind in load_profile(code).legal.kinds}
     assert kept == set(Kind)
 
 
@@ -219,4 +219,6 @@ def test_a_territory_is_called_by_the_name_of_its_office():
         next(step.act for step in load(DATA / "cable-cut.ipchain.yaml").steps if isinstance(step.act, License)),
         territory=(OfficeId("AU"),),
     )
-    assert step_caption("license", act, Names(offices={"AU": "IP Australia"})).endswith(" for IP Australia")
+    assert format_step_caption("license", act, DisplayNames(offices={"AU": "IP Australia"})).endswith(
+        " for IP Australia"
+    )

@@ -10,10 +10,16 @@ import ipchain
 from ipchain.cli.app import main
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data import law_editions
-from ipchain.scenario.data.law_editions import EDITIONS, INVENTED, InvalidLaw, installed_law, profiles_under
-from ipchain.scenario.data.offices import known_codes, load_profile
-from ipchain.scenario.files import shipped
-from ipchain.sentences.citation import cited
+from ipchain.scenario.data.law_editions import (
+    EDITIONS,
+    INVENTED_OFFICES_KEY,
+    InvalidLaw,
+    format_installed_law,
+    load_profiles_under,
+)
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
+from ipchain.scenario.files import find_shipped_folder
+from ipchain.sentences.citation import cite_fact
 
 MADE = ["made for a test", "2026-01-01", "verified", ""]
 
@@ -23,10 +29,10 @@ def law(office, edition=EDITIONS[-1], **facts):
     return f"{edition} {json.dumps(corrections)}"
 
 
-@pytest.mark.parametrize("code", known_codes())
+@pytest.mark.parametrize("code", list_offices_with_file())
 def test_the_profile_answers_for_every_path_of_the_file(code):
     legal = load_profile(code).legal
-    for path, (_, source, *_, article) in law_editions._with_articles(code).items():
+    for path, (_, source, *_, article) in law_editions._read_installed_facts_with_articles(code).items():
         if not path.startswith("representation") and not re.search(r"\.(filed|registered)_before\.", path):
             fact = legal.fact(path)
             assert (fact.source, fact.article, fact.borrowed_from) == (source, article, None), path
@@ -47,7 +53,7 @@ def test_what_is_no_fact_is_unknown(path):
     ],
 )
 def test_each_kind_of_right_cites_its_own_statute(path, kind, said):
-    assert cited(load_profile("US").legal.fact(path, kind)) == said
+    assert cite_fact(load_profile("US").legal.fact(path, kind)) == said
 
 
 @pytest.mark.parametrize("code", ["US", "GB", "DE", "EP", "EM", "CH", "JP", "CN", "FR", "KR"])
@@ -61,43 +67,45 @@ def test_the_large_offices_cite_no_trade_mark_law_for_deals_in_patents_and_desig
 
 
 def test_an_article_that_the_source_names_is_not_said_twice():
-    assert cited(load_profile("EM").legal.fact("licence.recordable")) == "EUTMR Art. 25"
+    assert cite_fact(load_profile("EM").legal.fact("licence.recordable")) == "EUTMR Art. 25"
 
 
 def test_a_fact_without_a_source_for_the_kind_says_whose_law_it_is():
-    old = profiles_under("2027-01", ["US"])["US"]
+    old = load_profiles_under("2027-01", ["US"])["US"]
     fact = old.fact("transfer.effect", Kind.PATENT)
     assert fact.borrowed_from is Kind.TRADE_MARK
-    assert "trade mark law" in cited(fact)
-    assert "商标" in cited(fact).text("zh")
+    assert "trade mark law" in cite_fact(fact)
+    assert "商标" in cite_fact(fact).text("zh")
     assert old.fact("licence.exclusivity_blocks", Kind.PATENT).borrowed_from is None, "it cites no law at all"
 
 
 def test_an_older_edition_has_the_article_only_while_value_and_source_are_the_same():
-    old = profiles_under("2027-01", ["US"])["US"]
+    old = load_profiles_under("2027-01", ["US"])["US"]
     window = old.fact("registers.patent.opposition.window")
     assert (window.article, window.note) == ("s. 321(c)", "s. 321(c)"), "its note is frozen, because traces have it"
     assert old.fact("registers.patent.protection.term").article == ""
-    corrected = profiles_under(law("US", transfer__record_within="4 months"), ["US"])["US"]
+    corrected = load_profiles_under(law("US", transfer__record_within="4 months"), ["US"])["US"]
     assert corrected.fact("transfer.record_within").article == ""
 
 
 def test_a_correction_cannot_name_a_path_through_an_article():
     with pytest.raises(InvalidLaw, match="must be the path of a fact"):
-        profiles_under(law("US", transfer__effect__article__x="none"), ["US"])
+        load_profiles_under(law("US", transfer__effect__article__x="none"), ["US"])
 
 
 def test_the_same_value_with_a_source_for_one_kind_is_no_new_law():
-    assert "transfer.effect_by_kind.patent" in law_editions.corrections("US", "2026-12")
-    assert "transfer.effect_by_kind" not in installed_law(["US"], "2026-12")
-    assert "licence.effect_by_kind.patent" in installed_law(["CN"], "2026-12")
+    assert "transfer.effect_by_kind.patent" in law_editions.find_installed_corrections("US", "2026-12")
+    assert "transfer.effect_by_kind" not in format_installed_law(["US"], "2026-12")
+    assert "licence.effect_by_kind.patent" in format_installed_law(["CN"], "2026-12")
 
 
 def test_the_newest_edition_is_frozen_and_repeats_no_text():
-    assert not any(map(law_editions.corrections, (*known_codes(), INVENTED))), "run tests/campaign/freeze_law.py"
-    before = law_editions._editions()[EDITIONS[-2]]
+    assert not any(map(law_editions.find_installed_corrections, (*list_offices_with_file(), INVENTED_OFFICES_KEY))), (
+        "run tests/campaign/freeze_law.py"
+    )
+    before = law_editions._read_editions()[EDITIONS[-2]]
     for edition, name, path, *texts in csv.reader(
-        (shipped("nodes") / "law-editions.csv").read_text("utf-8").splitlines()
+        (find_shipped_folder("nodes") / "law-editions.csv").read_text("utf-8").splitlines()
     ):
         if edition == EDITIONS[-1]:
             assert not any(new and new == old for new, old in zip(texts, before[name].get(path, ()), strict=False))

@@ -7,13 +7,13 @@ from typing import get_args
 import pytest
 
 from ipchain.experiment.runner import run
-from ipchain.scenario.completing.captions import fault_caption
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.captions import format_fault_caption
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.binding import ByForm, Group, OneOf
-from ipchain.scenario.sections.faults import ANY_KIND, CHAOS_KINDS, FAULT_WORDS, FaultKind
+from ipchain.scenario.sections.faults import CHAOS_KINDS, DEFAULT_CHAOS_KINDS, FAULT_WORDS, FaultKind
 from ipchain.scenario_driver.link_faults import LinkFaults
-from ipchain.scenario_driver.random_faults import DRAWN
+from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
 from ipchain.trace import FaultBegan, FaultEnded, FaultHit, RunStarted
 
 SCENARIO = """
@@ -69,14 +69,14 @@ def healthy():
 
 def test_the_lists_of_kinds_agree():
     assert set(get_args(FaultKind)) == set(FAULT_WORDS)
-    assert set(ANY_KIND) <= set(CHAOS_KINDS) == set(DRAWN) <= set(FAULT_WORDS)
+    assert set(DEFAULT_CHAOS_KINDS) <= set(CHAOS_KINDS) == set(FAULT_DRAWERS) <= set(FAULT_WORDS)
 
 
 @pytest.mark.parametrize("kind", OF_ONE_LEDGER)
 def test_every_fault_has_a_caption_in_both_languages(kind):
     (fault,) = scenario_with(kind).faults
-    assert fault.say == fault_caption(fault, Names({"QX": "Examplia"}))
-    assert not re.search("[a-z]{3}", fault_caption(fault, Names(language="zh")))
+    assert fault.say == format_fault_caption(fault, DisplayNames({"QX": "Examplia"}))
+    assert not re.search("[a-z]{3}", format_fault_caption(fault, DisplayNames(language="zh")))
 
 
 @pytest.mark.slow

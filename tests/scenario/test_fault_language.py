@@ -5,11 +5,11 @@ from dataclasses import replace
 import pytest
 
 from ipchain.names import SECOND
-from ipchain.scenario.completing.captions import fault_caption
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.captions import format_fault_caption
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.loader import parse
-from ipchain.scenario.sections.faults import fault_lines
-from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.scenario.sections.faults import write_fault_lines
+from ipchain.scenario_driver.random_faults import expand_random_faults
 
 HEAD = "ipchain: 1\ntitle: Faults\noffices: [EM, RU, AU, JP]\nduration: 5 min\nfaults:\n"
 
@@ -68,9 +68,9 @@ def read(text):
 def test_a_fault_is_read_captioned_and_written_again(written):
     fault = read(f"{HEAD}  - {{id: it, at: 1 min, for: 30 s, {written}}}\n")
 
-    assert FAULTS[written] in fault_caption(fault, Names())
-    assert any("\u4e00" <= sign <= "\u9fff" for sign in fault_caption(fault, Names(language="zh")))
-    again = read(HEAD + "\n".join(line.text for line in fault_lines(fault)) + "\n")
+    assert FAULTS[written] in format_fault_caption(fault, DisplayNames())
+    assert any("\u4e00" <= sign <= "\u9fff" for sign in format_fault_caption(fault, DisplayNames(language="zh")))
+    again = read(HEAD + "\n".join(line.text for line in write_fault_lines(fault)) + "\n")
     assert (again.kind, again.what, again.say) == (fault.kind, fault.what, fault.say)
 
 
@@ -120,7 +120,7 @@ def test_chaos_is_drawn_from_the_seed_and_written_out():
     storm = "  - {id: storm, chaos: {count: 6, kinds: [crash, clog, disk], between: [1 min, 4 min]}}\n"
     scenario, problems = parse(HEAD + storm, "x.yaml")
     assert not problems
-    drawn = [with_chaos(replace(scenario, seed=seed)).faults for seed in (1, 1, 2)]
+    drawn = [expand_random_faults(replace(scenario, seed=seed)).faults for seed in (1, 1, 2)]
 
     assert drawn[0] == drawn[1] != drawn[2]
     assert [fault.id for fault in drawn[0]] == [f"storm-{number}" for number in range(1, 7)]

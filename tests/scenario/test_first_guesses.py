@@ -8,12 +8,12 @@ from small_scenario import whole
 
 import ipchain
 from ipchain.cli.check import check
-from ipchain.experiment.plan import Selection, cells_where, plan
+from ipchain.experiment.plan import Selection, plan_runs, select_cells
 from ipchain.problems import render
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
-from ipchain.scenario.reading.repair import rewritten
-from ipchain.suggestions import nearest
+from ipchain.scenario.reading.repair import rewrite_with_fixes
+from ipchain.suggestions import find_nearest_word
 
 GUESSES = Path(__file__).parent / "data" / "first_guesses"
 CORRECTION = re.compile(
@@ -115,7 +115,7 @@ def test_fix_does_not_apply_a_guess():
     text = whole("durations: 5 min").replace("duration: 10 min\n", "")
     problems = parse(text, "x")[1]
     assert problems[0].edits
-    assert rewritten(text.encode(), "x", problems).decode() == text
+    assert rewrite_with_fixes(text.encode(), "x", problems).decode() == text
 
 
 def test_an_unknown_key_without_a_guess_names_the_missing_keys():
@@ -135,7 +135,7 @@ def test_a_byzantine_role_is_one_error_that_asks_for_a_code():
 
 @pytest.mark.parametrize(("word", "other"), [("id", "kind"), ("owner", "power"), ("leader", "ecuador")])
 def test_a_word_that_merely_rhymes_is_not_suggested(word, other):
-    assert nearest(word, [other]) is None
+    assert find_nearest_word(word, [other]) is None
 
 
 def test_second_names_and_a_list_of_parties_mean_the_same():
@@ -167,7 +167,7 @@ def test_an_extending_file_replaces_a_key_under_its_other_name(tmp_path):
 
 def test_nodes_can_be_an_axis():
     text = whole("variants: {nodes: {one: [EUIPO], two: [EM, JPO]}}\ncompare: {axes: {nodes: [one, two]}}")
-    (cell,) = cells_where(parse(text, "x")[0].compare, ["nodes=two"])
+    (cell,) = select_cells(parse(text, "x")[0].compare, ["nodes=two"])
     assert cell.choice == (("offices", "two"),)
 
 
@@ -194,7 +194,7 @@ def test_accepted_spellings_pass_strict(tmp_path):
     path = tmp_path / "x.ipchain.yaml"
     path.write_text(SHORT)
     assert check(str(path), strict=True) == 0
-    assert len(plan([str(path)], Selection(), strict=True)[0]) == 1
+    assert len(plan_runs([str(path)], Selection(), strict=True)[0]) == 1
 
 
 HEAD = "ipchain: 1\ntitle: x\noffices: [EM, GB, JP, US]\n"

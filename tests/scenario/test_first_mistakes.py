@@ -4,7 +4,7 @@ import pytest
 from small_scenario import whole
 
 from ipchain.scenario.loader import parse
-from ipchain.scenario.reading.repair import rewritten
+from ipchain.scenario.reading.repair import rewrite_with_fixes
 
 FILE = """\
 ipchain: 1
@@ -44,7 +44,7 @@ def test_bullets_dashes_and_special_spaces_at_the_start_of_a_line_are_understood
 
     assert [problem.code for problem in problems] == ["W607"]
     assert scenario.description == parse(FILE, "x")[0].description
-    assert rewritten(text.encode(), "x", problems).decode() == FILE
+    assert rewrite_with_fixes(text.encode(), "x", problems).decode() == FILE
 
 
 def test_a_bullet_with_its_tab_leaves_only_the_tab_as_an_error():
@@ -52,7 +52,7 @@ def test_a_bullet_with_its_tab_leaves_only_the_tab_as_an_error():
     problems = parse(text, "x")[1]
 
     assert [problem.code for problem in problems if problem.severity == "error"] == ["E109"]
-    assert rewritten(text.encode(), "x", problems).decode() == FILE
+    assert rewrite_with_fixes(text.encode(), "x", problems).decode() == FILE
 
 
 def test_a_bullet_hides_no_other_mistake():

@@ -10,11 +10,11 @@ from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
-from ipchain.scenario.describing.lexicon import lexicon
+from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.describing.reference import format_reference
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, ListOf, MappingOf
-from ipchain.scenario.reading.figures import format_duration, share_text
+from ipchain.scenario.reading.figures import format_duration, format_exact_share
 from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.suggestions import SYNONYMS
@@ -68,7 +68,7 @@ def test_the_defaults_in_the_table_are_those_of_the_models():
     assert told["voting_power"] == tendermint.voting_power
     assert told["status_interval"] == format_duration(tendermint.status_interval_us)
     authority = AuthoritySettings()
-    assert told["spacing"] == share_text(authority.spacing)
+    assert told["spacing"] == format_exact_share(authority.spacing)
     assert told["turn_timeout"] == format_duration(authority.turn_timeout_us)
     assert told["status_interval"] == format_duration(authority.status_interval_us)
 
@@ -109,4 +109,4 @@ def test_every_key_has_a_meaning_in_one_line():
 
 def test_synonyms_lead_to_words_of_the_format_and_are_none_themselves_where_they_mislead():
     meant = {word for words in SYNONYMS.values() for word in words}
-    assert meant <= set(lexicon())
+    assert meant <= set(build_lexicon())

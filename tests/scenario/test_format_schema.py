@@ -8,15 +8,15 @@ import msgspec
 import pytest
 from small_scenario import whole
 
-from ipchain.scenario.describing.json_schema import scenario_schema
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.describing.json_schema import build_scenario_schema
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.reading.binding import Key
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, read_tree
 
 jsonschema = pytest.importorskip("jsonschema", reason="part of the dev group")
 DATA = Path(__file__).parent / "data"
-VALIDATOR = jsonschema.Draft202012Validator(scenario_schema())
+VALIDATOR = jsonschema.Draft202012Validator(build_scenario_schema())
 
 
 def as_an_editor_sees_it(node):
@@ -46,15 +46,15 @@ def as_text(node):
             return node.text
 
 
-FILES = {name: file.read_bytes() for name, file in shipped_scenarios(with_large=True)} | {
+FILES = {name: file.read_bytes() for name, file in list_shipped_scenarios(with_large=True)} | {
     path.name: path.read_bytes() for path in DATA.glob("*.ipchain.yaml")
 }
 
 
 @pytest.mark.slow
 def test_the_schema_is_a_schema():
-    jsonschema.Draft202012Validator.check_schema(scenario_schema())
-    assert json.loads(msgspec.json.encode(scenario_schema())) == scenario_schema()
+    jsonschema.Draft202012Validator.check_schema(build_scenario_schema())
+    assert json.loads(msgspec.json.encode(build_scenario_schema())) == build_scenario_schema()
 
 
 @pytest.mark.sampled(16)
@@ -98,6 +98,6 @@ def test_the_accepted_second_names_and_short_forms_pass_the_schema(parties):
 
 
 def test_every_top_level_key_has_a_description():
-    properties = scenario_schema()["properties"]
+    properties = build_scenario_schema()["properties"]
     assert set(properties) == {"nodes", *(field.key for field in TOP.fields)}
     assert all(properties[field.key]["description"] for field in TOP.fields if isinstance(field, Key))

@@ -4,8 +4,8 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.plan import Selection, plan
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.experiment.plan import Selection, plan_runs
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import examine, parse
 from ipchain.workbench.loading import load_edited
 
@@ -66,7 +66,7 @@ def test_another_check_is_still_run_with_the_central_database(tmp_path, monkeypa
 )
 def test_the_central_database_outlasts_other_changes(overrides, office):
     scenario, _ = loaded(ASK, *overrides)
-    assert questions_of(scenario)[0].but_for == (f"central={office}",)
+    assert list_questions(scenario)[0].but_for == (f"central={office}",)
 
 
 def test_a_file_that_extends_another_keeps_its_central_database(tmp_path):
@@ -75,7 +75,7 @@ def test_a_file_that_extends_another_keeps_its_central_database(tmp_path):
 
     scenario, problems = examine(tmp_path / "own.ipchain.yaml")
 
-    (question,) = questions_of(scenario)
+    (question,) = list_questions(scenario)
     assert (question.step, question.but_for) == ("file", ("central=JP",))
     assert "the change 'cut' is not run: 'answers' replaces its question" in ignored(problems)
 
@@ -135,7 +135,7 @@ def test_what_is_honoured_is_not_reported(more, overrides):
 )
 def test_an_override_that_another_option_overrules_is_reported(selection, is_live, reason):
     advice = []
-    plan(["court-order"], selection, is_live=is_live, on_corrections=advice.extend)
+    plan_runs(["court-order"], selection, is_live=is_live, on_corrections=advice.extend)
     (message,) = ignored(advice)
     assert reason in message
 
@@ -146,7 +146,7 @@ def test_python_logs_what_has_no_effect(caplog):
 
     changed = scenario.set("answers.check", "filed")
 
-    assert questions_of(changed.value)[0].but_for == ("central=JP",)
+    assert list_questions(changed.value)[0].but_for == ("central=JP",)
     assert "the change 'cut' is not run" in caplog.text
 
 

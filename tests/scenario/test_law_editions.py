@@ -10,11 +10,11 @@ import ipchain
 from ipchain.cli.app import main
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.data import law_editions, offices
-from ipchain.scenario.data.law_editions import EDITIONS, installed_law, profiles_under, with_non_members
-from ipchain.scenario.data.offices import known_codes, load_profile
+from ipchain.scenario.data.law_editions import EDITIONS, format_installed_law, load_profiles_under, with_non_members
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import ScenarioText, shipped
-from ipchain.scenario.loader import cells_of, load_stored, parse, under_older_law
+from ipchain.scenario.files import ScenarioText, find_shipped_folder
+from ipchain.scenario.loader import apply_older_law, load_all_cells, load_stored, parse
 
 HEAD = """\
 ipchain: 1
@@ -47,7 +47,7 @@ expect:
 
 
 def test_the_rows_of_a_frozen_edition_never_change():
-    rows = (shipped("nodes") / "law-editions.csv").read_bytes().splitlines()
+    rows = (find_shipped_folder("nodes") / "law-editions.csv").read_bytes().splitlines()
     frozen = EDITIONS[: EDITIONS.index("2027-02") + 1]
     digests = [hashlib.sha256(b"".join(row for row in rows if row.startswith(one.encode()))) for one in frozen]
     assert [digest.hexdigest()[:16] for digest in digests] == [
@@ -59,15 +59,15 @@ def test_the_rows_of_a_frozen_edition_never_change():
 
 
 def test_the_newest_edition_with_its_corrections_gives_the_profiles_of_the_office_files():
-    codes = known_codes()
-    law = installed_law(codes)
-    assert profiles_under(law, codes) == {code: with_non_members(load_profile(code).legal, law) for code in codes}
+    codes = list_offices_with_file()
+    law = format_installed_law(codes)
+    assert load_profiles_under(law, codes) == {code: with_non_members(load_profile(code).legal, law) for code in codes}
 
 
 @pytest.mark.slow
 def test_a_stored_scenario_keeps_its_law_when_an_office_file_changes(tmp_path, monkeypatch):
     def forget_files():
-        for cached in (offices.law_tree, offices.load_profile, law_editions._with_articles):
+        for cached in (offices.read_law_tree, offices.load_profile, law_editions._read_installed_facts_with_articles):
             cached.cache_clear()
 
     def reloaded(scenario):
@@ -75,15 +75,15 @@ def test_a_stored_scenario_keeps_its_law_when_an_office_file_changes(tmp_path, m
         sources = ((written, None), (HEAD.encode(), written))
         return [load_stored(ScenarioText("s", "s", source), beside).offices for source, beside in sources]
 
-    before = under_older_law(parse(HEAD, "s")[0])
-    file = shutil.copytree(shipped("nodes"), tmp_path / "nodes") / "offices" / "PL.yaml"
+    before = apply_older_law(parse(HEAD, "s")[0])
+    file = shutil.copytree(find_shipped_folder("nodes"), tmp_path / "nodes") / "offices" / "PL.yaml"
     text = file.read_text(encoding="utf-8").replace("value: 6 months", "value: 7 months")
     file.write_text(text.replace("article: Art. 246(1)}", "note: 'Urz\u0105d''s \"text\" #1'}"), encoding="utf-8")
     try:
         with monkeypatch.context() as patch:
-            patch.setattr(offices, "shipped", lambda name: tmp_path / name)
+            patch.setattr(offices, "find_shipped_folder", lambda name: tmp_path / name)
             forget_files()
-            after = under_older_law(parse(HEAD, "s")[0])
+            after = apply_older_law(parse(HEAD, "s")[0])
             assert reloaded(before) == [before.offices] * 2
     finally:
         forget_files()
@@ -135,7 +135,7 @@ def test_only_the_newest_edition_has_the_new_facts_and_rules():
     assert (old.since_2027, old.facts) == (False, {})
     assert new.since_2027
     assert new.fact("calendar.weekend").value == {5, 6}
-    assert "calendar.weekend" not in installed_law(known_codes(), "2026-12")
+    assert "calendar.weekend" not in format_installed_law(list_offices_with_file(), "2026-12")
 
 
 LAST_DAY = f"""{HEAD}\
@@ -225,12 +225,12 @@ def test_a_mistake_in_the_new_words_is_reported_with_its_place(written, mistake,
 
 
 def test_a_corrected_value_changes_the_installed_law_and_a_better_source_does_not():
-    assert "licence.exclusivity_blocks" in law_editions.corrections("EM", "2026-12")
-    assert installed_law(["EM"], "2026-12") == "2026-12"
-    assert '"transfer.effect": ["third_party"' in installed_law(["NO"], "2026-12")
+    assert "licence.exclusivity_blocks" in law_editions.find_installed_corrections("EM", "2026-12")
+    assert format_installed_law(["EM"], "2026-12") == "2026-12"
+    assert '"transfer.effect": ["third_party"' in format_installed_law(["NO"], "2026-12")
 
 
 def test_the_ways_to_date_an_act_can_be_compared():
     plan = "variants: {dated_by: {a: receipt, b: order}}\ncompare: {axes: {dated_by: [a, b]}, seeds: 1-20}"
-    cells = cells_of(parse(HEAD + plan, "s")[0])
+    cells = load_all_cells(parse(HEAD + plan, "s")[0])
     assert [cell.offices[0].legal.dated_by.model for cell in cells] == ["receipt", "order"]

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from small_scenario import whole
 
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.loader import parse
 
 
@@ -27,8 +27,8 @@ def parsed(text):
 def test_every_jump_counts(jumps, latest):
     steps = "".join(f"\n  - {{id: j{number}, at: {number} s, jump: {by}}}" for number, by in enumerate(jumps, 1))
     text = whole(f"offices: [EM, RU, AU, JP]\nconsensus: {{model: pbft}}\n{f'steps:{steps}' if steps else ''}")
-    assert latest_start(parsed(text)) == latest
+    assert find_latest_start_date(parsed(text)) == latest
 
 
 def test_a_model_that_trusts_its_members_believes_every_date():
-    assert latest_start(parsed(whole("consensus: {model: raft}"))) is None
+    assert find_latest_start_date(parsed(whole("consensus: {model: raft}"))) is None

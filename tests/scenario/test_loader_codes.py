@@ -7,7 +7,7 @@ import pytest
 from small_scenario import marked, whole
 
 import ipchain
-from ipchain.scenario.describing.error_pages import error_pages
+from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.loader import examine, parse
 
 FILED = "register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora}"
@@ -341,20 +341,20 @@ def test_a_problem_with_holdings_is_reported_once_and_at_its_place(code, piece, 
 def test_every_code_has_a_case_with_its_place():
     placed = {code for code, *_ in (*CASES, *WITH_A_FILE)}
     # E607 depends on how it is played (test_faults_live), and E611 is about needs files (test_needs_files).
-    assert placed == set(error_pages()) - {"E607", "E611"}
+    assert placed == set(load_error_pages()) - {"E607", "E611"}
 
 
 def test_every_code_in_the_package_has_a_page_and_every_page_a_use():
     package = Path(ipchain.__file__).parent
     sources = [path.read_text(encoding="utf-8") for path in package.rglob("*.py")]
     used = {code for source in sources for code in re.findall(r'"([EW]\d{3})"', source)}
-    assert used == set(error_pages())
+    assert used == set(load_error_pages())
 
 
 @pytest.mark.sampled(8)
-@pytest.mark.parametrize("code", [code for code, page in error_pages().items() if not page.told])
+@pytest.mark.parametrize("code", [code for code, page in load_error_pages().items() if not page.told])
 def test_the_bad_example_of_a_page_gives_its_code_and_the_good_one_does_not(code):
-    page = error_pages()[code]
+    page = load_error_pages()[code]
     _, bad = parse(whole(page.bad), "bad")
     _, good = parse(whole(page.good), "good")
     later = BESIDE - {"W601"}

@@ -9,22 +9,22 @@ from hypothesis import strategies as st
 from small_scenario import EVERYTHING, whole
 
 from ipchain.problems import ScenarioError, has_errors
-from ipchain.scenario.describing.error_pages import error_pages
+from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.describing.explain import explain_scenario
-from ipchain.scenario.describing.lexicon import lexicon
+from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import parse
-from ipchain.scenario.yaml.tree import tree_and_problems
+from ipchain.scenario.yaml.tree import parse_tree
 
 DATA = Path(__file__).parent / "data"
 SAMPLES = [
     EVERYTHING,
     *(path.read_text(encoding="utf-8") for path in sorted(DATA.glob("*.ipchain.yaml"))),
-    *(file.read_bytes().decode() for _, file in shipped_scenarios()),
+    *(file.read_bytes().decode() for _, file in list_shipped_scenarios()),
 ]
 WORDS = [
-    *lexicon(),
+    *build_lexicon(),
     *("0", "-1", "1e9", "NO", "yes", "true", "~", "null", ".inf", "12:30", "2 min", "5 years", "75 %", "2/3", "1/0"),
     *("EM", "RU", "XX", "QX", "all", "leader", "random 9", "aurora", "cable-cut", "cable-cut ends", "[", "]", "{", "}"),
     *("[[EM], [AU]]", "{a: 1}", "&a", "*a", "<<", "!!x", "- ", ": ", "#", '"', "'", "|", ">", "\t", "\u00a0", "\uff1a"),
@@ -66,7 +66,7 @@ def judge(text):
     scenario, problems = parse(text, "x.yaml")
     assert (scenario is None) == has_errors(problems)
     for problem in problems:
-        assert problem.code in error_pages()
+        assert problem.code in load_error_pages()
         assert problem.line >= 1
         assert problem.column >= 1
         assert problem.length >= 1
@@ -93,18 +93,18 @@ def test_damaged_samples_give_a_scenario_or_typed_problems():
 @settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.text(max_size=200) | st.text("abc:-[]{},\"'#&*!|>?%@ \n\t0", max_size=120))
 def test_no_text_makes_the_tree_fail(text):
-    _, problems = tree_and_problems(text, "x")
-    assert all(one.code in error_pages() for one in problems)
+    _, problems = parse_tree(text, "x")
+    assert all(one.code in load_error_pages() for one in problems)
 
 
 @settings(max_examples=100, deadline=None)
 @given(st.binary(max_size=120))
 def test_no_bytes_make_the_tree_fail(raw):
-    _, problems = tree_and_problems(raw, "x")
-    assert all(one.code in error_pages() for one in problems)
+    _, problems = parse_tree(raw, "x")
+    assert all(one.code in load_error_pages() for one in problems)
 
 
-KEYS = st.sampled_from(sorted(lexicon()))
+KEYS = st.sampled_from(sorted(build_lexicon()))
 VALUES = st.recursive(
     st.sampled_from([word for word in WORDS if word.isascii() and word.isprintable() and '"' not in word]),
     lambda below: st.lists(below, max_size=3) | st.dictionaries(KEYS, below, max_size=3),
@@ -156,4 +156,4 @@ def test_values_of_every_form_in_every_place_are_judged(pieces):
 @given(st.lists(st.text("abcdefconsensus.model=[]{}:, 0123456789\"'&", max_size=30), max_size=3))
 def test_no_override_makes_the_loader_fail(overrides):
     _, problems = parse(whole("seed: 1"), "x", overrides=tuple(overrides))
-    assert all(one.code in error_pages() for one in problems)
+    assert all(one.code in load_error_pages() for one in problems)

@@ -10,29 +10,29 @@ from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.problems import ScenarioError
 from ipchain.scenario.data.delay_table import read_delays
-from ipchain.scenario.data.distances import LEAST_DELAY_US
-from ipchain.scenario.data.offices import invented_profile, known_codes, load_profile
-from ipchain.scenario.files import shipped
+from ipchain.scenario.data.distances import MIN_DELAY_US
+from ipchain.scenario.data.offices import build_invented_profile, list_offices_with_file, load_profile
+from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.sections.network import (
     Jitter,
     Link,
-    delays_between,
-    known_networks,
+    compute_delays,
+    list_network_profiles,
     load_network,
     read_network,
 )
 
 EM, RU, AU = OfficeId("EM"), OfficeId("RU"), OfficeId("AU")
 THREE = tuple(load_profile(code) for code in (EM, RU, AU))
-FOLDER = shipped("nodes") / "networks"
+FOLDER = find_shipped_folder("nodes") / "networks"
 
 
 def test_there_are_five_profiles_and_each_says_what_it_is():
-    assert list(known_networks()) == ["consortium-wan", "geographic", "ideal", "lan", "measured"]
-    assert all(about for about in known_networks().values())
+    assert list(list_network_profiles()) == ["consortium-wan", "geographic", "ideal", "lan", "measured"]
+    assert all(about for about in list_network_profiles().values())
 
 
-@pytest.mark.parametrize("name", sorted(known_networks()))
+@pytest.mark.parametrize("name", sorted(list_network_profiles()))
 def test_a_profile_has_the_name_of_its_file(name):
     network = load_network(name)
     assert network.profile == name
@@ -63,44 +63,44 @@ def test_the_bad_day_has_exact_shares():
 @pytest.mark.parametrize(("pair", "round_trip_ms"), [((EM, RU), 55), ((RU, AU), 230), ((EM, AU), 280)])
 def test_round_trips_follow_from_the_distance(pair, round_trip_ms):
     """Great circle at two thirds of light speed with a factor 1.6: about 55, 230 and 280 ms."""
-    delays = delays_between(THREE, load_network("geographic"))
+    delays = compute_delays(THREE, load_network("geographic"))
     there, back = delays[pair], delays[pair[1], pair[0]]
     assert (there + back) / 1_000 == pytest.approx(round_trip_ms, rel=0.1)
 
 
 def test_every_ordered_pair_has_a_delay_and_the_way_back_is_as_long():
-    offices = [load_profile(code) for code in known_codes()]
-    delays = delays_between(offices, load_network("geographic"))
-    assert set(delays) == set(permutations(known_codes(), 2))
+    offices = [load_profile(code) for code in list_offices_with_file()]
+    delays = compute_delays(offices, load_network("geographic"))
+    assert set(delays) == set(permutations(list_offices_with_file(), 2))
     assert all(delays[first, second] == delays[second, first] for first, second in delays)
-    assert all(LEAST_DELAY_US <= delay < 200_000 for delay in delays.values())
+    assert all(MIN_DELAY_US <= delay < 200_000 for delay in delays.values())
 
 
 def test_two_offices_in_one_city_are_half_a_millisecond_apart():
-    meridia = invented_profile(OfficeId("QM"), "Meridia", EM)
-    assert delays_between((meridia, load_profile(EM)), load_network("geographic"))["QM", "EM"] == 500
+    meridia = build_invented_profile(OfficeId("QM"), "Meridia", EM)
+    assert compute_delays((meridia, load_profile(EM)), load_network("geographic"))["QM", "EM"] == 500
 
 
 def test_a_fixed_delay_holds_for_all_pairs():
-    assert set(delays_between(THREE, load_network("ideal")).values()) == {50_000}
+    assert set(compute_delays(THREE, load_network("ideal")).values()) == {50_000}
 
 
 def test_a_link_overrides_its_pair_both_ways():
     network = replace(load_network("geographic"), links=(Link(EM, AU, delay_us=160_000),))
-    delays = delays_between(THREE, network)
+    delays = compute_delays(THREE, network)
     assert delays[EM, AU] == delays[AU, EM] == 160_000
-    assert delays[EM, RU] == delays_between(THREE, load_network("geographic"))[EM, RU]
+    assert delays[EM, RU] == compute_delays(THREE, load_network("geographic"))[EM, RU]
 
 
 def test_a_link_of_one_way_leaves_the_way_back_as_it_was():
     network = replace(load_network("ideal"), links=(Link(EM, AU, delay_us=0, one_way=True),))
-    delays = delays_between(THREE, network)
+    delays = compute_delays(THREE, network)
     assert (delays[EM, AU], delays[AU, EM]) == (0, 50_000)
 
 
 def test_a_link_that_states_no_delay_changes_none():
     network = replace(load_network("ideal"), links=(Link(EM, AU, loss=Fraction(1, 2)),))
-    assert set(delays_between(THREE, network).values()) == {50_000}
+    assert set(compute_delays(THREE, network).values()) == {50_000}
 
 
 def test_an_unknown_profile_is_a_mistake_of_the_caller():
@@ -121,16 +121,16 @@ class TestMeasuredDelays:
         }
 
     def test_a_pair_that_stands_one_way_counts_for_both(self):
-        delays = delays_between(THREE, replace(load_network("measured"), delays_us=read_delays(TABLE, "d.csv")))
+        delays = compute_delays(THREE, replace(load_network("measured"), delays_us=read_delays(TABLE, "d.csv")))
         assert delays[RU, EM] == delays[EM, RU] == 31_500
         assert (delays[EM, AU], delays[AU, EM]) == (152_000, 149_250)
 
     def test_a_missing_pair_is_reported_and_not_made_up(self):
         network = replace(load_network("measured"), delays_us={(EM, RU): 1})
         with pytest.raises(UsageError, match="no line for EM and AU"):
-            delays_between(THREE, network)
+            compute_delays(THREE, network)
         with pytest.raises(UsageError, match="no line"):
-            delays_between(THREE, load_network("measured"))
+            compute_delays(THREE, load_network("measured"))
 
     @pytest.mark.parametrize(
         ("table", "code", "line"),

@@ -12,7 +12,7 @@ from ipchain.problems import ScenarioError
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.data.standards import load_standards
-from ipchain.scenario.describing.json_schema import scenario_schema
+from ipchain.scenario.describing.json_schema import build_scenario_schema
 
 
 @pytest.mark.slow
@@ -23,16 +23,16 @@ def test_a_number_gives_so_many_invented_offices_which_the_resolved_file_lists()
     assert all(office.invented for office in scenario.value.offices)
     assert ipchain.load(scenario.resolved()).value.offices == scenario.value.offices
     for text in (scenario.to_yaml(), "{ipchain: 1, title: T, offices: {A0: {name: N, near: EM}}}"):
-        jsonschema.validate(yaml.safe_load(text), scenario_schema())
+        jsonschema.validate(yaml.safe_load(text), build_scenario_schema())
 
 
 def test_offices_with_one_law_share_the_work_on_their_pairs(monkeypatch):
     laws = [one.legal for one in (*ipchain.load({"offices": 4}).value.offices, load_profile("EM"), load_profile("JP"))]
-    standards, pair, made = load_standards(), office_pairs.pair, []
-    partners = [office_pairs.partner(law, Kind.TRADE_MARK, standards.model, standards.table) for law in laws]
+    standards, pair, made = load_standards(), office_pairs.measure_pair, []
+    partners = [office_pairs.build_partner(law, Kind.TRADE_MARK, standards.model, standards.table) for law in laws]
     one_by_one = tuple(pair(*two, standards.model) for two in permutations(partners, 2))
-    monkeypatch.setattr(office_pairs, "pair", lambda *given: made.append(given) or pair(*given))
-    assert office_pairs.all_pairs(laws, standards.model, standards.table) == one_by_one
+    monkeypatch.setattr(office_pairs, "measure_pair", lambda *given: made.append(given) or pair(*given))
+    assert office_pairs.measure_all_pairs(laws, standards.model, standards.table) == one_by_one
     assert len(made) == 7
 
 

@@ -18,18 +18,18 @@ from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalPr
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
     LANGUAGES,
-    invented_profile,
-    known_codes,
+    build_invented_profile,
+    index_office_names,
+    list_offices_with_file,
     load_profile,
-    names_of,
     read_profile,
 )
-from ipchain.scenario.files import shipped
+from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.loader import parse
 
-FOLDER = shipped("nodes") / "offices"
+FOLDER = find_shipped_folder("nodes") / "offices"
 CODES = sorted(file.name.removesuffix(".yaml") for file in FOLDER.iterdir())
-SOURCES = (shipped("nodes") / "sources.csv").read_text(encoding="utf-8")
+SOURCES = (find_shipped_folder("nodes") / "sources.csv").read_text(encoding="utf-8")
 
 # Code, country or organisation by WIPO ST.3, city, latitude, longitude: typed in again from an atlas, not copied.
 SEATS = [
@@ -82,7 +82,7 @@ def spoilt(code, before, after):
 
 def test_the_offices_that_were_asked_for_are_there():
     asked = {"EM", "RU", "AU", "CN", "US", "JP", "KR", "GB", "DE", "BR", "IN", "CH", "MT", "EE", "LT", "IT", "PL", "IB"}
-    assert asked <= set(known_codes())
+    assert asked <= set(list_offices_with_file())
 
 
 @pytest.mark.parametrize("code", CODES)
@@ -303,8 +303,8 @@ class TestDamagedFiles:
 
 class TestNames:
     def test_codes_come_with_english_names_in_order(self):
-        assert list(known_codes()) == CODES
-        assert known_codes()[OfficeId("EM")] == "European Union Intellectual Property Office"
+        assert list(list_offices_with_file()) == CODES
+        assert list_offices_with_file()[OfficeId("EM")] == "European Union Intellectual Property Office"
 
     @pytest.mark.parametrize(
         ("name", "code"),
@@ -314,14 +314,14 @@ class TestNames:
         ],
     )  # fmt: skip
     def test_whatever_people_call_an_office_leads_to_its_code(self, name, code):
-        assert names_of().get(name.casefold()) == code
+        assert index_office_names().get(name.casefold()) == code
 
     def test_the_quick_look_at_the_heads_agrees_with_the_whole_files(self):
         for code in CODES:
             profile = load_profile(code)
-            assert known_codes()[profile.code] == profile.names["en"]
-            assert names_of()[profile.name.casefold()] == code
-            assert all(names_of()[name.casefold()] == code for name in profile.names.values())
+            assert list_offices_with_file()[profile.code] == profile.names["en"]
+            assert index_office_names()[profile.name.casefold()] == code
+            assert all(index_office_names()[name.casefold()] == code for name in profile.names.values())
 
     def test_no_name_leads_to_two_offices(self):
         owners = {}
@@ -330,7 +330,7 @@ class TestNames:
             profile = load_profile(code)
             for name in {*profile.names.values(), profile.name, *(name.strip("'") for name in also)}:
                 assert owners.setdefault(name.casefold(), code) == code
-        assert owners == {name: code for name, code in names_of().items() if code in known_codes()}
+        assert owners == {name: code for name, code in index_office_names().items() if code in list_offices_with_file()}
 
     def test_an_unknown_code_is_a_mistake_of_the_caller(self):
         for code in ("XX", "EUIPO", "em", "../EM", ""):
@@ -340,7 +340,7 @@ class TestNames:
 
 class TestInventedOffices:
     def test_one_stands_in_the_city_of_its_neighbour_under_a_law_of_nobody(self):
-        meridia = invented_profile(OfficeId("QM"), "Meridia", OfficeId("EM"), weight=30, review_us=5)
+        meridia = build_invented_profile(OfficeId("QM"), "Meridia", OfficeId("EM"), weight=30, review_us=5)
         alicante = load_profile("EM")
         assert (meridia.city, meridia.latitude_udeg, meridia.time_zone) == ("Alicante", 38_345_200, "Europe/Madrid")
         assert (meridia.code, meridia.name, meridia.weight, meridia.review_us) == ("QM", "Meridia", 30, 5)
@@ -350,7 +350,7 @@ class TestInventedOffices:
         assert set(meridia.names.values()) == {"Meridia"}
 
     def test_every_legal_value_of_one_is_marked_as_made_up(self):
-        legal = invented_profile(OfficeId("QX"), "Examplia", OfficeId("SG")).legal
+        legal = build_invented_profile(OfficeId("QX"), "Examplia", OfficeId("SG")).legal
         facts = list(facts_in(legal))
         assert isinstance(legal, LegalProfile)
         assert len(facts) >= 20
@@ -359,7 +359,7 @@ class TestInventedOffices:
     @pytest.mark.parametrize("code", ["EM", "QZ", "QL", "1Q", "qm", "AA"])
     def test_other_codes_are_not_free(self, code):
         with pytest.raises(UsageError, match="QM to QY"):
-            invented_profile(OfficeId(code), "Nowhere", OfficeId("EM"))
+            build_invented_profile(OfficeId(code), "Nowhere", OfficeId("EM"))
 
 
 def test_a_profile_is_read_with_fewer_than_a_thousand_calls_for_each_fact():

@@ -11,11 +11,11 @@ import ipchain
 from ipchain.cli.init import init
 from ipchain.problems import ScenarioError
 from ipchain.scenario import loader
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.writer import dump_resolved_yaml, self_contained
 from ipchain.scenario.files import CodeAccess
-from ipchain.scenario.loader import cells_of, examine, load, parse, question_of
-from ipchain.scenario.sections.questions import SLOTS, Question, QuestionKind, question_data
+from ipchain.scenario.loader import build_question, examine, load, load_all_cells, parse
+from ipchain.scenario.sections.questions import QUESTION_SLOTS, Question, QuestionKind, encode_question
 from ipchain.search.shrinking.shrink import shrink
 from ipchain.workbench.calls import Workbench
 
@@ -84,8 +84,8 @@ GOOD = {
 
 
 def test_every_kind_has_slots_and_an_example():
-    assert tuple(SLOTS) == get_args(QuestionKind)
-    assert {one.kind for one in GOOD.values()} == set(SLOTS)
+    assert tuple(QUESTION_SLOTS) == get_args(QuestionKind)
+    assert {one.kind for one in GOOD.values()} == set(QUESTION_SLOTS)
 
 
 @pytest.mark.sampled(3)
@@ -95,7 +95,7 @@ def test_a_question_is_the_same_in_the_file_in_the_resolved_file_and_as_data(ask
 
     assert scenario.ask == (question,)
     assert parse(dump_resolved_yaml(scenario), "again")[0].ask == (question,)
-    assert question_of(question_data(question), scenario) == question
+    assert build_question(encode_question(question), scenario) == question
 
 
 def test_a_list_keeps_its_order():
@@ -163,13 +163,15 @@ def test_a_wrong_question_is_one_error_with_its_place_and_a_remedy(ask, code, ma
 )
 def test_a_question_from_data_has_the_errors_of_a_file(data, code):
     with pytest.raises(ScenarioError) as raised:
-        question_of(data, asking("[]"))
+        build_question(data, asking("[]"))
     assert [one.code for one in errors(raised.value.problems)] == [code]
 
 
 def test_data_may_have_dates_and_empty_slots():
     data = {"status": {"right": "nova", "at_office": None, "as_of": date(2046, 3, 1)}, "but_for": ("cut",)}
-    assert question_of(data, asking("[]")) == Question("status", right="nova", as_of=date(2046, 3, 1), but_for=("cut",))
+    assert build_question(data, asking("[]")) == Question(
+        "status", right="nova", as_of=date(2046, 3, 1), but_for=("cut",)
+    )
 
 
 def test_a_guarantee_must_be_built_in_or_expected():
@@ -191,7 +193,7 @@ def test_a_question_cannot_name_a_right_of_the_holdings_that_the_run_does_not_fo
     (held,) = scenario.holdings
     other = next(one.right for one in held.rights if one.right not in held.named)
 
-    assert question_of({"owner": held.named[0]}, scenario).right == held.named[0]
+    assert build_question({"owner": held.named[0]}, scenario).right == held.named[0]
     assert examine("office-joins", overrides=(f"ask={{owner: {other}}}",))[0] is None
 
 
@@ -211,7 +213,7 @@ def test_an_override_hides_no_mistake():
 
 def test_answers_on_the_command_line_replaces_the_question():
     scenario = load("cable-cut", overrides=("answers=one-owner",))
-    assert questions_of(scenario) == (Question("always", guarantee="one-owner"),)
+    assert list_questions(scenario) == (Question("always", guarantee="one-owner"),)
 
 
 @pytest.mark.parametrize(
@@ -241,7 +243,7 @@ def test_each_cell_of_a_comparison_has_what_it_can_answer():
 
     for scenario in (compared, parse(dump_resolved_yaml(compared), "again")[0]):
         assert scenario.ask[0].but_for == ("storm",)
-        assert [cell.ask[0].but_for for cell in cells_of(scenario)] == [(), ("storm",)]
+        assert [cell.ask[0].but_for for cell in load_all_cells(scenario)] == [(), ("storm",)]
     assert parsed("{owner: nova, but_for: cut}", more=COMPARED)[0] is None
 
 
@@ -251,7 +253,7 @@ def test_a_question_may_name_a_plugin_of_the_file(tmp_path):
     file.write_text(f"{STORY}plugins: {{calm: {{check: mine.py:calm}}}}\nask: {{always: calm}}\n")
     scenario = load(file, code=CodeAccess(allows_all=True))
 
-    assert scenario.ask == (question_of({"always": "calm"}, scenario),) == (Question("always", guarantee="calm"),)
+    assert scenario.ask == (build_question({"always": "calm"}, scenario),) == (Question("always", guarantee="calm"),)
 
 
 def test_only_a_change_with_a_value_reads_the_file_again(monkeypatch):

@@ -5,14 +5,14 @@ from typing import get_args
 import pytest
 
 from ipchain.governance.reasons import REASONS as OF_VOTES
-from ipchain.identity.confidential import Unread
+from ipchain.identity.confidential import UnreadableReason
 from ipchain.interop import certificate as proof
 from ipchain.office.disclosure import NO_CONTENTS
-from ipchain.rights.certificates import OUTDATED
+from ipchain.rights.certificates import OUTDATED_REASONS
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.rights.reasons import REASONS as OF_REGISTERS
 from ipchain.scenario.describing.explain import explain
-from ipchain.scenario.describing.lexicon import reasons
+from ipchain.scenario.describing.lexicon import collect_reason_texts
 from ipchain.scenario_driver.office_keys import NO_KEY
 
 OF_CERTIFICATES = {
@@ -23,9 +23,9 @@ PRINTED = {
     *OF_REGISTERS,
     *EFFECT_REASONS,
     *OF_VOTES,
-    *get_args(Unread),
+    *get_args(UnreadableReason),
     *OF_CERTIFICATES,
-    *OUTDATED,
+    *OUTDATED_REASONS,
     *OF_REFOUNDING,
     "another-text",
     "wrong-code",
@@ -36,14 +36,14 @@ PRINTED = {
 
 
 def test_the_list_is_whole():
-    assert set(reasons()) == {*PRINTED, "no-certificate", "day-passed"}
+    assert set(collect_reason_texts()) == {*PRINTED, "no-certificate", "day-passed"}
 
 
 @pytest.mark.sampled(4)
 @pytest.mark.parametrize("code", sorted(PRINTED))
 def test_each_is_explained_with_its_sentences(code):
     told = explain(code)
-    assert all(said.rstrip(".").lower() in told.lower() for said in reasons()[code])
+    assert all(said.rstrip(".").lower() in told.lower() for said in collect_reason_texts()[code])
 
 
 def test_a_wish_is_explained():

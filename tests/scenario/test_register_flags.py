@@ -7,9 +7,9 @@ from dataclasses import asdict
 import pytest
 from register_files import TODAY, owned_by, read, table, written, xml
 
-from ipchain.register_files.reading import open_points
+from ipchain.register_files.reading import survey_register
 from ipchain.register_files.records import Hints, UnreadableRegister
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.data.offices import load_profile
 
@@ -204,7 +204,7 @@ def test_a_table_of_titles_is_not_taken_for_marks_in_silence():
 
 def test_the_guess_has_the_number_that_every_record_has():
     raw = b"AU application number,Serial number,Owner,Status\n2020299001,,A,Filed\n1999099003,7,A,Filed\n"
-    survey = open_points((("a.csv", raw),), Hints(), office_law(load_profile("AU").legal), TODAY, "AU")
+    survey = survey_register((("a.csv", raw),), Hints(), build_office_law(load_profile("AU").legal), TODAY, "AU")
     assert survey.guess == (("number", "AU application number"),)
 
 
@@ -481,8 +481,8 @@ def test_dates_that_lie_years_ahead_are_guessed_to_be_the_expiry(form):
     assert "expires: " in notes(register("2026-01-02"))
     assert "gildir" in notes(register("2031-01-02"))
     assert "useDue" in notes(register("2026-01-02").replace("gildir", "useDue"))
-    law = office_law(load_profile("DE").legal)
-    guess = open_points((("a", register("2031-01-02").encode()),), Hints(), law, TODAY, "DE").guess
+    law = build_office_law(load_profile("DE").legal)
+    guess = survey_register((("a", register("2031-01-02").encode()),), Hints(), law, TODAY, "DE").guess
     assert [(field, place.lstrip("./")) for field, place in guess] == [("expires", "gildir")]
 
 

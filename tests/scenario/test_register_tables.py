@@ -234,9 +234,9 @@ def test_a_licence_without_its_licensee_is_not_dropped_in_silence():
 
 
 def test_no_name_of_a_column_has_two_meanings():
-    for field, groups in (*columns._NAMES.items(), *columns.BY_CONTEXT.items()):
+    for field, groups in (*columns._COLUMN_NAMES_BY_FIELD.items(), *columns.CONTEXT_DEPENDENT_NAMES.items()):
         for name in ", ".join(groups).split(", "):
-            assert columns.meaning_of(name).field == field, name
+            assert columns.find_column_meaning(name).field == field, name
 
 
 def test_a_list_for_several_offices_gives_each_only_its_own():
@@ -390,7 +390,7 @@ def test_the_country_of_a_docket_is_that_of_the_case():
     [("Filing Date - Date de dépôt", "filed"), ("申请号 Application No.", "number"), ("Owner - Address", None)],
 )
 def test_a_heading_may_say_the_same_in_two_languages(heading, field):
-    assert (columns.meaning_of(heading) or (None,))[0] == field
+    assert (columns.find_column_meaning(heading) or (None,))[0] == field
 
 
 # ---- tables that are joined by number -----------------------------------------------------------

@@ -101,7 +101,7 @@ def test_a_harmful_or_damaged_file_is_refused_with_its_cause(name):
 
 @pytest.mark.parametrize("pack", [gzip.compress, lambda raw: zipped({"a.csv": raw[::2], "b.csv": raw[::2]})])
 def test_unpacking_stops_at_the_limit(pack, monkeypatch):
-    monkeypatch.setattr(archives, "MOST_BYTES", 3 << 20)
+    monkeypatch.setattr(archives, "MAX_REGISTER_BYTES", 3 << 20)
     with pytest.raises(UnreadableRegister, match="more than 3 MiB"):
         read(pack(b"0" * (4 << 20)))
 

@@ -7,10 +7,10 @@ import pytest
 from small_scenario import EVERYTHING, whole
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.identity.confidential import buckets_of, stand_in
+from ipchain.identity.confidential import count_buckets, make_placeholder_text
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import shipped_scenarios
-from ipchain.scenario.loader import load, load_text, parse, text_of
+from ipchain.scenario.files import list_shipped_scenarios
+from ipchain.scenario.loader import load, load_text, parse, to_scenario_text
 
 
 def bare(scenario):
@@ -27,13 +27,15 @@ def _withheld(step):
     """A confidential text is not written out; what stands for it has its length."""
     if step.confidential is None:
         return step
-    return replace(step, confidential=replace(step.confidential, text=stand_in(buckets_of(step.confidential.text))))
+    return replace(
+        step, confidential=replace(step.confidential, text=make_placeholder_text(count_buckets(step.confidential.text)))
+    )
 
 
 def again(scenario):
     text = dump_resolved_yaml(scenario)
     if scenario.holdings:
-        return load_text(replace(text_of(scenario), source=text.encode(), overrides=())), text
+        return load_text(replace(to_scenario_text(scenario), source=text.encode(), overrides=())), text
     read, problems = parse(text, "resolved")
     assert [one.text() for one in problems if one.severity == "error"] == []
     return read, text
@@ -41,7 +43,7 @@ def again(scenario):
 
 @pytest.mark.sampled(32)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
-@pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios()])
+@pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios()])
 def test_a_shipped_scenario_written_out_is_the_same_scenario(name, model):
     scenario = load(name)
     has_readers = len(scenario.consensus.members) < len(scenario.offices)

@@ -8,7 +8,7 @@ from small_scenario import whole
 from ipchain.errors import UsageError
 from ipchain.problems import ScenarioError
 from ipchain.scenario import files
-from ipchain.scenario.files import NotReadable, checked_parts, find
+from ipchain.scenario.files import NotReadable, find_scenario, split_safe_path
 from ipchain.scenario.loader import examine, load, parse
 
 
@@ -32,8 +32,8 @@ def extending(folder, named, more=""):
 
 
 def test_a_shipped_scenario_is_found_by_its_short_and_its_long_name():
-    assert find("healthy").raw == find("basics/healthy").raw
-    assert find("healthy").name == "healthy"
+    assert find_scenario("healthy").raw == find_scenario("basics/healthy").raw
+    assert find_scenario("healthy").name == "healthy"
 
 
 def test_a_path_that_exists_wins_over_a_shipped_name(tmp_path, monkeypatch):
@@ -44,22 +44,22 @@ def test_a_path_that_exists_wins_over_a_shipped_name(tmp_path, monkeypatch):
 
 def test_an_unknown_name_is_answered_with_the_nearest():
     with pytest.raises(UsageError, match=r"there is no scenario 'helthy'; did you mean 'healthy'\?"):
-        find("helthy")
+        find_scenario("helthy")
     with pytest.raises(UsageError, match="shipped scenarios: "):
-        find("qqqq")
+        find_scenario("qqqq")
 
 
 def test_an_ambiguous_name_lists_what_it_may_mean(monkeypatch):
     shipped = tuple((f"{group}/healthy", None) for group in ("a", "b"))
-    monkeypatch.setattr(files, "shipped_scenarios", lambda **_: shipped)
+    monkeypatch.setattr(files, "list_shipped_scenarios", lambda **_: shipped)
     with pytest.raises(UsageError, match="means several scenarios: a/healthy, b/healthy"):
-        find("healthy")
+        find_scenario("healthy")
 
 
 @pytest.mark.parametrize("wanted", ["", " ", "a\0b", "x" * 5_000, "."])
 def test_what_is_no_name_at_all_is_a_usage_error(wanted):
     with pytest.raises(UsageError):
-        find(wanted)
+        find_scenario(wanted)
 
 
 # ---- extends ------------------------------------------------------------------------------------
@@ -101,7 +101,7 @@ OUTSIDE = [
 def test_a_file_outside_the_scenarios_folder_is_not_read(folder, named):
     """`extends` and tables of delays use the same reader."""
     with pytest.raises(NotReadable):
-        checked_parts(named.replace("\\\\", "\\"))
+        split_safe_path(named.replace("\\\\", "\\"))
     _, problems = examine(extending(folder, f'"{named}"'))
     assert "E103" in {one.code for one in problems}
     measured = folder / "measured.ipchain.yaml"

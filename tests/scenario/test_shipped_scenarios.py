@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.scenario.files import LARGE, SUFFIX, indexed, shipped, shipped_scenarios
-from ipchain.scenario.loader import cells_of, examine, load
+from ipchain.scenario.files import LARGE, SUFFIX, find_shipped_folder, list_shipped_scenarios, order_by_index
+from ipchain.scenario.loader import examine, load, load_all_cells
 
-NAMES = [name for name, _ in shipped_scenarios(with_large=True)]
+NAMES = [name for name, _ in list_shipped_scenarios(with_large=True)]
 
 
 def test_the_folder_of_the_checkout_is_the_one_that_is_read():
-    assert shipped("scenarios") == Path(__file__).parents[2] / "scenarios"
-    assert (shipped("nodes") / "offices").is_dir()
+    assert find_shipped_folder("scenarios") == Path(__file__).parents[2] / "scenarios"
+    assert (find_shipped_folder("nodes") / "offices").is_dir()
 
 
 def test_the_five_first_scenarios_are_there():
@@ -27,7 +27,7 @@ def test_the_five_first_scenarios_are_there():
 
 
 def test_only_the_large_scenarios_are_left_out_of_what_plays_every_shipped_one():
-    assert [name for name, _ in shipped_scenarios()] == [name for name in NAMES if not name.startswith(LARGE)]
+    assert [name for name, _ in list_shipped_scenarios()] == [name for name in NAMES if not name.startswith(LARGE)]
 
 
 def test_short_names_are_unique():
@@ -40,7 +40,7 @@ def test_short_names_are_unique():
 def test_a_shipped_scenario_is_valid_and_without_advice(name):
     scenario, problems = examine(name, allow_large=True)
     # A scenario that shows a model breaking may get the warning about it.
-    expected = {one.id: one for cell in cells_of(scenario, allow_large=True) for one in cell.expect}
+    expected = {one.id: one for cell in load_all_cells(scenario, allow_large=True) for one in cell.expect}
     shows_a_limit = {name for name, one in expected.items() if one.kind == "violates"}
     assert [one for one in problems if not (shows_a_limit and one.code == "W601")] == []
     assert scenario.description
@@ -65,7 +65,7 @@ def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
 @pytest.mark.sampled(14)
 @pytest.mark.parametrize("name", NAMES)
 def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(name):
-    raw = dict(shipped_scenarios(with_large=True))[name].read_bytes().decode()
+    raw = dict(list_shipped_scenarios(with_large=True))[name].read_bytes().decode()
     scenario = load(name, allow_large=True)
     assert raw.count("say: ") >= len(scenario.steps) + len(scenario.faults)
 
@@ -73,12 +73,12 @@ def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(nam
 @pytest.mark.parametrize("name", ["rights/cable-cut", "comparisons/two-stories"])
 def test_a_scenario_is_the_sample_to_the_letter(name):
     sample = Path(__file__).parent / "data" / f"{name.rpartition('/')[2]}.ipchain.yaml"
-    assert dict(shipped_scenarios())[name].read_bytes() == sample.read_bytes()
+    assert dict(list_shipped_scenarios())[name].read_bytes() == sample.read_bytes()
 
 
 @pytest.mark.slow
 def test_the_index_links_every_scenario_by_its_question_or_its_name():
-    index = (shipped("scenarios") / "README.md").read_text(encoding="utf-8")
+    index = (find_shipped_folder("scenarios") / "README.md").read_text(encoding="utf-8")
     texts = {name: text for text, name in re.findall(r"\[([^]]+)\]\(([\w/-]+)\.ipchain\.yaml\)", index)}
     assert set(texts) == set(NAMES)
     assert [
@@ -87,7 +87,7 @@ def test_the_index_links_every_scenario_by_its_question_or_its_name():
 
 
 def test_lists_follow_the_index_and_end_with_what_it_lacks():
-    assert list(indexed(["new/one", "basics/healthy", "use-cases/time-stamp", "rights/cable-cut"]).items()) == [
+    assert list(order_by_index(["new/one", "basics/healthy", "use-cases/time-stamp", "rights/cable-cut"]).items()) == [
         ("rights/cable-cut", "start-here"),
         ("use-cases/time-stamp", "generation"),
         ("basics/healthy", "basics"),

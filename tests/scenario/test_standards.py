@@ -5,18 +5,18 @@ from datetime import date
 
 import pytest
 
-from ipchain.interop.status import Word
+from ipchain.interop.status import StatusWord
 from ipchain.problems import ScenarioError
 from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.rights.lifecycle import State
-from ipchain.scenario.data.offices import known_codes
+from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.data.standards import load_standards, read_common_model, read_status_table
-from ipchain.scenario.files import shipped
+from ipchain.scenario.files import find_shipped_folder
 
-FOLDER = shipped("nodes") / "standards"
+FOLDER = find_shipped_folder("nodes") / "standards"
 MODEL = (FOLDER / "common-model.yaml").read_text(encoding="utf-8")
 TABLE = (FOLDER / "trademark-status.yaml").read_text(encoding="utf-8")
-SOURCES = (shipped("nodes") / "sources.csv").read_text(encoding="utf-8")
+SOURCES = (find_shipped_folder("nodes") / "sources.csv").read_text(encoding="utf-8")
 STANDARDS = load_standards()
 
 
@@ -55,9 +55,9 @@ def test_every_value_says_what_it_rests_on():
 
 
 def test_every_listed_source_is_used_by_the_offices_or_here():
-    offices = [file.read_text(encoding="utf-8") for file in (shipped("nodes") / "offices").iterdir()]
-    invented = (shipped("nodes") / "invented.yaml").read_text(encoding="utf-8")
-    editions = (shipped("nodes") / "law-editions.csv").read_text(encoding="utf-8")
+    offices = [file.read_text(encoding="utf-8") for file in (find_shipped_folder("nodes") / "offices").iterdir()]
+    invented = (find_shipped_folder("nodes") / "invented.yaml").read_text(encoding="utf-8")
+    editions = (find_shipped_folder("nodes") / "law-editions.csv").read_text(encoding="utf-8")
     named = "".join([MODEL, TABLE, invented, editions, *offices])
 
     of_the_st3_table = [f"{column} in st3.csv" for column in ("Chinese names", "ST.3 codes", "Seats")]
@@ -87,7 +87,7 @@ def test_the_codes_of_st66_are_seventeen():
 def test_the_fourteen_complete_offices_are_known():
     complete = STANDARDS.table.complete.value
     assert len(complete) == len(set(complete)) == 14
-    assert set(complete) <= set(known_codes())
+    assert set(complete) <= set(list_offices_with_file())
 
 
 def test_every_state_but_one_has_a_common_word():
@@ -97,8 +97,10 @@ def test_every_state_but_one_has_a_common_word():
 
 def test_ipas_has_twenty_statuses():
     ipas = STANDARDS.table.ipas
-    count = {word: sum(fact.value is word for fact in ipas.values()) for word in Word}
-    assert [count[word] for word in (Word.PENDING, Word.REGISTERED, Word.EXPIRED, Word.ENDED)] == [8, 4, 2, 8]
+    count = {word: sum(fact.value is word for fact in ipas.values()) for word in StatusWord}
+    assert [
+        count[word] for word in (StatusWord.PENDING, StatusWord.REGISTERED, StatusWord.EXPIRED, StatusWord.ENDED)
+    ] == [8, 4, 2, 8]
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.story import gather_story
-from ipchain.report.summary import made_from, summarise
+from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import load
 
 
@@ -23,7 +23,7 @@ def test_every_expectation_holds(model):
 @pytest.mark.slow
 def test_the_page_says_until_which_block_the_stolen_key_counts_and_what_can_be_contested():
     played = run(load("stolen-key"))
-    summary = summarise(played, made_from(played, b""), None)
+    summary = summarise(played, collect_run_inputs(played, b""), None)
     stolen, planned = gather_story(RunFacts(played), summary).keys
 
     assert stolen.say.en == wording("caption.key-ended", which="event", office="Meridia", height=stolen.height)

@@ -6,11 +6,11 @@ import pytest
 
 import ipchain
 from ipchain.api.result import reading_of
-from ipchain.report.page.alone import picture_alone
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.completing.setting_names import settings_of
+from ipchain.report.page.alone import render_standalone_picture
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.completing.setting_names import describe_changed_settings
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import cells_of, parse
+from ipchain.scenario.loader import load_all_cells, parse
 
 STORY = """\
 ipchain: 1
@@ -70,7 +70,7 @@ def test_expectations_rest_and_questions_keep_what_still_happens():
 def test_a_file_without_a_question_keeps_that_of_its_last_step():
     text = STORY.partition("  - {id: paper")[0]
 
-    assert questions_of(loaded("sale", text=text)) == questions_of(loaded(text=text))
+    assert list_questions(loaded("sale", text=text)) == list_questions(loaded(text=text))
 
 
 def test_a_wrong_switch_is_reported_at_its_place():
@@ -99,7 +99,7 @@ def test_a_refounding_goes_off_with_the_emergency_clause():
 
 def test_only_settings_that_differ_from_their_default_are_told():
     more = "consensus: {model: raft, block_interval: 1 s, first_leader: DE}\nnetwork: {uplink: 1 Mbit/s}\n"
-    told = settings_of(loaded(more=more + "dated_by: {model: receipt}\n"))
+    told = describe_changed_settings(loaded(more=more + "dated_by: {model: receipt}\n"))
 
     assert [one.setting.name for one in told] == ["consensus.first_leader", "network.uplink"]
     assert "DPMA" in told[0].said
@@ -127,7 +127,7 @@ def test_a_cut_through_several_ledgers_goes_off_as_a_whole():
 def test_every_cell_of_a_comparison_has_the_switch():
     more = "variants: {consensus: {a: raft, b: hub}}\ncompare: {axes: {consensus: [a, b]}}\n"
 
-    assert [(one.faults, one.expect) for one in cells_of(loaded("cut", more=more))] == [((), ())] * 2
+    assert [(one.faults, one.expect) for one in load_all_cells(loaded("cut", more=more))] == [((), ())] * 2
 
 
 @pytest.mark.slow
@@ -146,4 +146,4 @@ def test_the_picture_of_a_switched_story_lacks_the_captions_of_the_whole_one():
     text = STORY.replace("{id: sale,", "{id: sale, say: Sold while the line is down,")
     runs = (ipchain.run(one) for one in (ipchain.load_text(text, "small"), loaded("cut", text=text)))
 
-    assert ["line is down" in picture_alone(*reading_of(one))["en"] for one in runs] == [True, False]
+    assert ["line is down" in render_standalone_picture(*reading_of(one))["en"] for one in runs] == [True, False]

@@ -49,26 +49,26 @@ def spelled(draw, units):
 def test_advice_on_a_time_keeps_every_part(case):
     counts, text = case
     total = sum(size * count for size, count in counts.items())
-    assert read_back(values.duration, text) == read_back(scalars.spread, text) == {total}
-    assert read_back(scalars.slowing, f"+{text}") == {scalars.Slowing(total)}
-    assert read_back(scalars.shift, f"-{text}") <= {-total}
+    assert read_back(values.parse_duration, text) == read_back(scalars.parse_jitter, text) == {total}
+    assert read_back(scalars.parse_slowdown, f"+{text}") == {scalars.Slowdown(total)}
+    assert read_back(scalars.parse_clock_offset, f"-{text}") <= {-total}
 
 
 @pytest.mark.slow
 @given(spelled(TERM_UNITS))
 def test_advice_on_a_legal_term_keeps_every_part(case):
     counts, text = case
-    assert read_back(values.legal_term, text) == {Term(**counts)}
+    assert read_back(values.parse_legal_term, text) == {Term(**counts)}
 
 
 @given(st.integers(1, 10**6), st.sampled_from(list(BITS)))
 def test_advice_on_a_bandwidth_keeps_bits_and_bytes_apart(count, unit):
-    assert read_back(values.speed, f"{count} {unit}") == {count * BITS[unit]}
+    assert read_back(values.parse_bandwidth, f"{count} {unit}") == {count * BITS[unit]}
 
 
 @given(st.dates(date(1900, 1, 1)), st.sampled_from(["%d.%m.%Y", "%m/%d/%Y", "%Y/%m/%d", "%d %B %Y", "%b %d, %Y"]))
 def test_the_date_that_was_written_is_among_the_suggested_ones(day, layout):
-    assert day in read_back(values.calendar_date, day.strftime(layout))
+    assert day in read_back(values.parse_date, day.strftime(layout))
 
 
 PIECES = [
@@ -102,15 +102,15 @@ def test_a_spelling_that_counts_as_meant_is_valid(text):
 @pytest.mark.parametrize(
     ("parse", "text", "spelling"),
     [
-        (values.speed, "10 Mb/s", "10 Mbit/s"),
-        (values.duration, "1h 30m", "1 h 30 min"),
-        (values.duration, "2 minutes 30 seconds", "2 min 30 s"),
-        (values.duration, "1m10s", "1 min 10 s"),
-        (values.duration, "10 s 5 min", "5 min 10 s"),
-        (values.duration, "1 hour and 5 minutes", "1 h 5 min"),
-        (values.duration, "1,5 s", "1.5 s"),
-        (values.legal_term, "6 weeks", "42 days"),
-        (values.share, "0,5 per cent", "0.5 %"),
+        (values.parse_bandwidth, "10 Mb/s", "10 Mbit/s"),
+        (values.parse_duration, "1h 30m", "1 h 30 min"),
+        (values.parse_duration, "2 minutes 30 seconds", "2 min 30 s"),
+        (values.parse_duration, "1m10s", "1 min 10 s"),
+        (values.parse_duration, "10 s 5 min", "5 min 10 s"),
+        (values.parse_duration, "1 hour and 5 minutes", "1 h 5 min"),
+        (values.parse_duration, "1,5 s", "1.5 s"),
+        (values.parse_legal_term, "6 weeks", "42 days"),
+        (values.parse_share, "0,5 per cent", "0.5 %"),
     ],
 )
 def test_a_text_with_one_meaning_gets_that_spelling(parse, text, spelling):
@@ -120,18 +120,18 @@ def test_a_text_with_one_meaning_gets_that_spelling(parse, text, spelling):
 @pytest.mark.parametrize(
     ("parse", "text", "meanings"),
     [
-        (values.duration, "2:30", {150_000_000, 9_000_000_000}),
-        (values.duration, "1,500 ms", {1_500_000, 1_500}),
-        (values.speed, "10 mb/s", {10**7, 8 * 10**7}),
-        (values.size, "8 Mb", {8 * 10**6, 10**6}),
-        (values.share, "0.1234567", {Fraction("0.1234567"), Fraction("0.001234567")}),
-        (values.calendar_date, "01/02/2026", {date(2026, 1, 2), date(2026, 2, 1)}),
-        (values.duration, "5 nanoseconds", set()),
-        (values.duration, "5 mon", set()),
-        (values.legal_term, "2:30", set()),
-        (values.legal_term, "5 minutes", set()),
-        (values.rate, "20 / week", set()),
-        (values.share, "150", set()),
+        (values.parse_duration, "2:30", {150_000_000, 9_000_000_000}),
+        (values.parse_duration, "1,500 ms", {1_500_000, 1_500}),
+        (values.parse_bandwidth, "10 mb/s", {10**7, 8 * 10**7}),
+        (values.parse_size, "8 Mb", {8 * 10**6, 10**6}),
+        (values.parse_share, "0.1234567", {Fraction("0.1234567"), Fraction("0.001234567")}),
+        (values.parse_date, "01/02/2026", {date(2026, 1, 2), date(2026, 2, 1)}),
+        (values.parse_duration, "5 nanoseconds", set()),
+        (values.parse_duration, "5 mon", set()),
+        (values.parse_legal_term, "2:30", set()),
+        (values.parse_legal_term, "5 minutes", set()),
+        (values.parse_rate, "20 / week", set()),
+        (values.parse_share, "150", set()),
     ],
 )
 def test_a_text_with_two_meanings_or_none_is_not_guessed(parse, text, meanings):

@@ -232,6 +232,6 @@ def test_power_that_is_too_much_to_count_is_reported_as_not_counted(monkeypatch)
     def endless(*_):
         raise GameTooLarge(128, 20, 3_000_000, 2_000_000)
 
-    monkeypatch.setattr(vote_forecast, "power_facts", endless)
+    monkeypatch.setattr(vote_forecast, "compute_power_facts", endless)
     told = describe_constitution(of_seven("{quota_of: all}"))
     assert re.search(r"not counted.*too many offices", told[1])

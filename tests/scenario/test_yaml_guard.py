@@ -6,8 +6,8 @@ import tracemalloc
 import pytest
 
 from ipchain.problems import ScenarioError
-from ipchain.scenario.yaml.guard import MOST_BYTES, MOST_DEPTH, MOST_EVENTS
-from ipchain.scenario.yaml.tree import read_tree, tree_and_problems
+from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES, MAX_DATA_FILE_EVENTS, MAX_NESTING_DEPTH
+from ipchain.scenario.yaml.tree import parse_tree, read_tree
 
 MEGABYTE = 1 << 20
 MERGE_KEY_BOMB = "a0: &a0 {x: 1}\n" + "".join(
@@ -23,12 +23,17 @@ HOSTILE = {
     "alias bomb": (ALIAS_BOMB, "E105", 1, 4),
     "1 MB list of scalars": ("[" + "1," * (MEGABYTE // 2) + "1]", "E107", 1, 1),
     "1 MB of brackets": ("[" * MEGABYTE, "E107", 1, 1),
-    "500 nested brackets": ("[" * 500, "E107", 1, MOST_DEPTH + 1),
-    "500 nested brackets, closed": ("[" * 500 + "]" * 500, "E107", 1, MOST_DEPTH + 1),
-    "500 nested groups": ("{a: " * 500, "E107", 1, 4 * MOST_DEPTH + 1),
-    "brackets up to the size limit": ("[" * MOST_BYTES, "E107", 1, MOST_EVENTS // 2 + 1),
-    "a list up to the size limit": ("[" + "1," * (MOST_BYTES // 2 - 2) + "1]", "E107", 1, 2 * MOST_EVENTS - 1),
-    "lines up to the size limit": ("\n" * MOST_BYTES, "E107", MOST_EVENTS + 1, 1),
+    "500 nested brackets": ("[" * 500, "E107", 1, MAX_NESTING_DEPTH + 1),
+    "500 nested brackets, closed": ("[" * 500 + "]" * 500, "E107", 1, MAX_NESTING_DEPTH + 1),
+    "500 nested groups": ("{a: " * 500, "E107", 1, 4 * MAX_NESTING_DEPTH + 1),
+    "brackets up to the size limit": ("[" * MAX_DATA_FILE_BYTES, "E107", 1, MAX_DATA_FILE_EVENTS // 2 + 1),
+    "a list up to the size limit": (
+        "[" + "1," * (MAX_DATA_FILE_BYTES // 2 - 2) + "1]",
+        "E107",
+        1,
+        2 * MAX_DATA_FILE_EVENTS - 1,
+    ),
+    "lines up to the size limit": ("\n" * MAX_DATA_FILE_BYTES, "E107", MAX_DATA_FILE_EVENTS + 1, 1),
     "a self-reference": ("a: &a [*a]\n", "E105", 1, 4),
     "python tags": ("a: !!python/object/apply:os.system [id]\n", "E106", 1, 4),
     "a merge key without anchors": ("a: {<<: {b: 1}}\n", "E105", 1, 5),
@@ -52,7 +57,7 @@ HOSTILE = {
 def test_a_hostile_text_is_refused_at_its_place_in_little_memory(text, code, line, column, record_property):
     """Under 30 MB. The time is only reported, because it depends on the machine."""
     started = time.perf_counter()
-    tree_and_problems(text, "hostile")
+    parse_tree(text, "hostile")
     record_property("milliseconds", round(1_000 * (time.perf_counter() - started)))
     tracemalloc.start()
     try:
@@ -97,33 +102,33 @@ def test_brackets_in_quotes_comments_and_captions_do_not_count_as_nesting():
 
 
 def test_nesting_up_to_the_limit_is_read():
-    tree = read_tree("[" * MOST_DEPTH + "1" + "]" * MOST_DEPTH, "x")
-    for _ in range(MOST_DEPTH):
+    tree = read_tree("[" * MAX_NESTING_DEPTH + "1" + "]" * MAX_NESTING_DEPTH, "x")
+    for _ in range(MAX_NESTING_DEPTH):
         tree = tree.items[0]
     assert tree.text == "1"
 
 
 def test_nesting_by_indentation_is_bounded_too():
-    deep = "".join(f"{' ' * n}k:\n" for n in range(MOST_DEPTH + 1)) + " " * (MOST_DEPTH + 1) + "v: 1\n"
-    _, problems = tree_and_problems(deep, "x")
-    assert [(one.code, one.line) for one in problems] == [("E107", MOST_DEPTH + 1)]
+    deep = "".join(f"{' ' * n}k:\n" for n in range(MAX_NESTING_DEPTH + 1)) + " " * (MAX_NESTING_DEPTH + 1) + "v: 1\n"
+    _, problems = parse_tree(deep, "x")
+    assert [(one.code, one.line) for one in problems] == [("E107", MAX_NESTING_DEPTH + 1)]
 
 
 def test_the_number_of_parts_is_bounded_where_lines_are_few():
     wide = "".join("{a: b}, " * 8 + "\n" for _ in range(900))
-    _, problems = tree_and_problems(f"x: [{wide}]", "x")
+    _, problems = parse_tree(f"x: [{wide}]", "x")
     assert [one.code for one in problems] == ["E107"]
 
 
 @pytest.mark.slow
 def test_parts_that_need_no_comma_and_no_bracket_are_counted_by_the_parser():
     """Two keys a line: what the cheap bound lets through is stopped at the event."""
-    _, problems = tree_and_problems("".join(f"? k{n}\n" for n in range(10_500)), "x")
+    _, problems = parse_tree("".join(f"? k{n}\n" for n in range(10_500)), "x")
     assert [one.code for one in problems] == ["E107"]
 
 
 def test_a_file_may_be_as_large_as_the_limit():
     filler = "# " + "x" * 1_000 + "\n"
-    text = (filler * (MOST_BYTES // len(filler)))[: MOST_BYTES - 6]
+    text = (filler * (MAX_DATA_FILE_BYTES // len(filler)))[: MAX_DATA_FILE_BYTES - 6]
     text = text[: text.rfind("\n") + 1] + "a: 1\n"
     assert read_tree(text, "x").get("a").text == "1"

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from ipchain.problems import Source
-from ipchain.scenario.yaml.parser import NeedsFullParser, NotYaml, fast_events, full_events
+from ipchain.scenario.yaml.parser import NeedsFullParser, NotYaml, parse_with_libyaml, parse_with_ruamel
 from ipchain.scenario.yaml.tree import read_tree
 
 ROOT = Path(__file__).parents[2]
@@ -24,7 +24,7 @@ def nodes(parser, text):
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.name)
 def test_libyaml_reads_a_shipped_file_to_the_same_nodes_and_positions(path):
     text = path.read_text(encoding="utf-8")
-    assert nodes(fast_events, text) == nodes(full_events, text)
+    assert nodes(parse_with_libyaml, text) == nodes(parse_with_ruamel, text)
 
 
 @pytest.mark.slow
@@ -34,7 +34,7 @@ def test_the_parsers_agree_on_random_texts_that_both_accept():
     for _ in range(4_000):
         text = stream.choice(FRAMES) % "".join(stream.choices(TOKENS, k=stream.randint(1, 6)))
         try:
-            fast, full = nodes(fast_events, text), nodes(full_events, text)
+            fast, full = nodes(parse_with_libyaml, text), nodes(parse_with_ruamel, text)
         except (NeedsFullParser, NotYaml):
             continue
         assert fast == full, text

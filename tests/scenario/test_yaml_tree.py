@@ -6,9 +6,9 @@ import pytest
 
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import cells_of, load
-from ipchain.scenario.yaml.guard import guarded_events
-from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, read_tree, tree_and_problems
+from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.yaml.guard import check_parser_events
+from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, parse_tree, read_tree
 
 TEXT = """\
 # a comment
@@ -59,13 +59,13 @@ def test_an_empty_value_is_an_empty_text():
 
 
 def test_a_duplicate_key_is_an_error_that_shows_both_lines():
-    _, problems = tree_and_problems("seed: 1\ntitle: x\nseed: 2\n", "x")
+    _, problems = parse_tree("seed: 1\ntitle: x\nseed: 2\n", "x")
     assert [(one.code, one.line, one.column, one.length) for one in problems] == [("E104", 3, 1, 4)]
     assert "Line 1 already says: seed: 1" in problems[0].text()
 
 
 def test_several_mistakes_of_the_guard_are_reported_at_once():
-    _, problems = tree_and_problems("a: &x 1\nb: *x\nc: !t 2\nc: 3\n", "x")
+    _, problems = parse_tree("a: &x 1\nb: *x\nc: !t 2\nc: 3\n", "x")
     assert [(one.code, one.line) for one in problems] == [("E105", 1), ("E105", 2), ("E106", 3), ("E104", 4)]
 
 
@@ -128,7 +128,7 @@ def test_the_parsers_errors_are_reported_in_plain_words_at_the_place_to_look(tex
     ],
 )
 def test_word_processor_damage_that_breaks_the_file_is_named(text, line, column, said):
-    _, problems = tree_and_problems(text, "x")
+    _, problems = parse_tree(text, "x")
     assert (problems[0].code, problems[0].line, problems[0].column) == ("E110", line, column)
     assert said in problems[0].message
 
@@ -140,10 +140,10 @@ def test_curly_quotes_in_captions_are_no_damage():
 @pytest.mark.slow
 def test_a_text_is_parsed_once_however_many_cells_are_made_of_it(monkeypatch):
     parsed = []
-    monkeypatch.setattr("ipchain.scenario.yaml.tree.guarded_events", _counted(guarded_events, parsed))
+    monkeypatch.setattr("ipchain.scenario.yaml.tree.check_parser_events", _counted(check_parser_events, parsed))
     scenario = load("raft-and-pbft", overrides=("title=Counted",))
     parsed.clear()
-    cells = cells_of(scenario)
+    cells = load_all_cells(scenario)
     texts = {dump_resolved_yaml(cell) for cell in cells} | {dump_resolved_yaml(scenario)}
 
     assert len(texts) == len(cells) + 1

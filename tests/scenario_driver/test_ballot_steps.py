@@ -6,7 +6,7 @@ import pytest
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 from ipchain.experiment.runner import run
 from ipchain.governance.motions import Ballot, SuspendOffice, Upgrade
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
@@ -17,7 +17,7 @@ from ipchain.office.state import encode_request
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.sections.faults import Crash, Fault, Partition
 from ipchain.scenario.sections.steps import Jump, Register, Step
-from ipchain.search.fuzz.votes import ballots, proposal
+from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import (
     AdmissionRefused,
@@ -33,18 +33,18 @@ from ipchain.trace import (
     StepDecided,
 )
 
-A, B, C, D = OFFICES = office_codes(4)
+A, B, C, D = OFFICES = generate_office_codes(4)
 SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}
 MODELS = pytest.mark.parametrize("model", ["raft", "pbft"])
 YES_OF_THREE = ((A, "yes"), (B, "yes"), (C, "yes"))
-OUT = proposal("out", A, SuspendOffice(D), 5 * SECOND, 20 * SECOND)
+OUT = build_proposal_step("out", A, SuspendOffice(D), 5 * SECOND, 20 * SECOND)
 
 
 def world(model="raft", steps=(), faults=(), seconds=60, seed=1, disk_us=2_000, **how):
-    scenario = generated_scenario(
+    scenario = generate_scenario(
         SETTINGS[model],
         OFFICES,
-        uniform_network(40 * MILLISECOND, jitter_us=4 * MILLISECOND, disk_us=disk_us),
+        build_uniform_network(40 * MILLISECOND, jitter_us=4 * MILLISECOND, disk_us=disk_us),
         seed=seed,
         duration_us=seconds * SECOND,
         steps=steps,
@@ -95,7 +95,7 @@ def filing(name, office, at_us, after=None):
 
 @MODELS
 def test_a_motion_is_named_after_its_step_and_each_office_submits_its_ballot(model):
-    made = played(model, (OUT, ballots("vote", "out", YES_OF_THREE, 7 * SECOND)))
+    made = played(model, (OUT, build_vote_step("vote", "out", YES_OF_THREE, 7 * SECOND)))
     entries = seen(made, EntryExecuted, office=B)
 
     assert result(made, "out") == ("final", "", {})
@@ -110,7 +110,7 @@ def test_a_motion_is_named_after_its_step_and_each_office_submits_its_ballot(mod
 
 @MODELS
 def test_every_office_shows_the_same_of_a_vote(model):
-    made = played(model, (OUT, ballots("vote", "out", YES_OF_THREE, 7 * SECOND)))
+    made = played(model, (OUT, build_vote_step("vote", "out", YES_OF_THREE, 7 * SECOND)))
     told = {
         office: [
             replace_office(event)
@@ -128,7 +128,7 @@ def replace_office(event):
 
 
 def test_votes_come_after_the_proposal_when_nothing_else_is_said():
-    vote = replace(ballots("vote", "out", YES_OF_THREE, 0), at_us=None, after="out")
+    vote = replace(build_vote_step("vote", "out", YES_OF_THREE, 0), at_us=None, after="out")
     made = played(steps=(OUT, vote))
 
     assert moment(made, Requested, verb="vote") == moment(made, StepDecided, step="out")
@@ -139,7 +139,7 @@ def test_votes_come_after_the_proposal_when_nothing_else_is_said():
 
 
 def test_a_vote_ends_with_the_result_and_the_fate_of_every_ballot():
-    vote = ballots("vote", "out", (*YES_OF_THREE, (D, "no")), 7 * SECOND)
+    vote = build_vote_step("vote", "out", (*YES_OF_THREE, (D, "no")), 7 * SECOND)
     made = played(steps=(OUT, vote))
 
     assert result(made, "vote") == ("adopted", "", dict.fromkeys(OFFICES, "taken"))
@@ -147,7 +147,7 @@ def test_a_vote_ends_with_the_result_and_the_fate_of_every_ballot():
 
 
 def test_it_waits_for_a_result_that_only_time_brings():
-    made = played(steps=(OUT, ballots("vote", "out", ((A, "yes"), (B, "yes")), 7 * SECOND)))
+    made = played(steps=(OUT, build_vote_step("vote", "out", ((A, "yes"), (B, "yes")), 7 * SECOND)))
 
     assert result(made, "vote") == ("lapsed", "", {A: "taken", B: "taken"})
     assert 25 * SECOND < moment(made, StepDecided, step="vote") < 28 * SECOND
@@ -163,7 +163,9 @@ def test_it_waits_for_a_result_that_only_time_brings():
 def test_a_double_ballot_is_refused_and_the_others_of_its_step_count(votes, fates):
     codes = dict(zip("ABC", (A, B, C), strict=True))
     first, second = (tuple((codes[name], choice) for name, choice in cast) for cast in votes)
-    made = played(steps=(OUT, ballots("one", "out", first, 7 * SECOND), ballots("two", "out", second, 9 * SECOND)))
+    made = played(
+        steps=(OUT, build_vote_step("one", "out", first, 7 * SECOND), build_vote_step("two", "out", second, 9 * SECOND))
+    )
     outcome, reason, by_office = result(made, "two")
 
     assert by_office == fates
@@ -174,8 +176,8 @@ def test_a_late_ballot_and_one_on_no_motion_are_refused():
     made = played(
         steps=(
             OUT,
-            ballots("late", "out", ((A, "yes"), (B, "yes")), 27 * SECOND),
-            ballots("lost", "nothing", ((A, "yes"),), 30 * SECOND),
+            build_vote_step("late", "out", ((A, "yes"), (B, "yes")), 27 * SECOND),
+            build_vote_step("lost", "nothing", ((A, "yes"),), 30 * SECOND),
         )
     )
 
@@ -185,7 +187,10 @@ def test_a_late_ballot_and_one_on_no_motion_are_refused():
 
 def test_a_motion_that_is_refused_lets_its_vote_be_refused():
     made = played(
-        steps=(proposal("odd", A, SuspendOffice("ZZ"), 5 * SECOND), ballots("vote", "odd", YES_OF_THREE, 7 * SECOND))
+        steps=(
+            build_proposal_step("odd", A, SuspendOffice("ZZ"), 5 * SECOND),
+            build_vote_step("vote", "odd", YES_OF_THREE, 7 * SECOND),
+        )
     )
 
     assert result(made, "odd") == ("refused", "office-unknown", {})
@@ -194,7 +199,7 @@ def test_a_motion_that_is_refused_lets_its_vote_be_refused():
 
 @MODELS
 def test_the_ballot_of_an_office_that_is_down_is_not_waited_for_beyond_the_time(model):
-    vote = ballots("vote", "out", (*YES_OF_THREE, (D, "no")), 7 * SECOND)
+    vote = build_vote_step("vote", "out", (*YES_OF_THREE, (D, "no")), 7 * SECOND)
     made = played(model, (OUT, vote), (fault("crash", Crash((D,)), 6, 40),))
 
     assert result(made, "vote") == ("adopted", "", {A: "taken", B: "taken", C: "taken", D: "waiting"})
@@ -207,7 +212,7 @@ def test_the_ballot_of_an_office_that_is_down_is_not_waited_for_beyond_the_time(
 @MODELS
 def test_a_crashed_proposer_leaves_no_vote_open_for_ever(model):
     """The next office in turn closes it."""
-    vote = ballots("vote", "out", ((B, "yes"),), 7 * SECOND)
+    vote = build_vote_step("vote", "out", ((B, "yes"),), 7 * SECOND)
     made = played(model, (OUT, vote), (fault("crash", Crash((A,)), 10, 45),))
     closings = seen(made, EntryExecuted, verb="close", office=B)
 
@@ -216,7 +221,7 @@ def test_a_crashed_proposer_leaves_no_vote_open_for_ever(model):
 
 
 def test_an_isolated_office_reaches_the_same_result_later():
-    vote = ballots("vote", "out", ((A, "yes"), (C, "yes"), (B, "yes")), 7 * SECOND)
+    vote = build_vote_step("vote", "out", ((A, "yes"), (C, "yes"), (B, "yes")), 7 * SECOND)
     made = played(steps=(OUT, vote), faults=(fault("partition", Partition(groups=((A, B, C), (D,))), 6, 20),))
 
     assert moment(made, MotionDecided, office=D) > 26 * SECOND
@@ -226,14 +231,14 @@ def test_an_isolated_office_reaches_the_same_result_later():
 
 
 def test_a_suspended_office_is_refused():
-    made = played(steps=(OUT, ballots("vote", "out", YES_OF_THREE, 7 * SECOND), filing("mark", D, 12 * SECOND)))
+    made = played(steps=(OUT, build_vote_step("vote", "out", YES_OF_THREE, 7 * SECOND), filing("mark", D, 12 * SECOND)))
 
     assert result(made, "mark") == ("refused", "office-suspended", {})
 
 
 def test_the_calendar_does_not_matter_to_a_vote():
     jump = Step("years", "jump", Jump(Term(years=3)), 9 * SECOND, None, "final", "", "", 0)
-    made = played(steps=(OUT, jump, ballots("vote", "out", YES_OF_THREE, 11 * SECOND)))
+    made = played(steps=(OUT, jump, build_vote_step("vote", "out", YES_OF_THREE, 11 * SECOND)))
 
     assert result(made, "vote")[0] == "adopted"
 
@@ -295,14 +300,14 @@ class Smuggler(Mempool):
 
 def smuggled(model, monkeypatch):
     """The judged run of a world whose first leader smuggles; the forged entry."""
-    from ipchain.checkers.judge import checkers_for, watcher
+    from ipchain.checkers.judge import build_checkers, build_listeners
 
     steps = (OUT, filing("mark", C, 8 * SECOND))
     found = []
 
     def watchers(verifier):
-        found.extend(checkers_for(made_scenario, verifier))
-        return (watcher(tuple(found)),)
+        found.extend(build_checkers(made_scenario, verifier))
+        return (build_listeners(tuple(found)),)
 
     made_scenario = world(model, steps, seconds=120).scenario
     made = SimulatedWorld(made_scenario, watchers=watchers)
@@ -335,7 +340,11 @@ def test_raft_trusts_its_leader_and_the_forged_ballot_is_flagged(monkeypatch):
 
 @MODELS
 def test_shared_work_changes_nothing(model):
-    steps = (OUT, ballots("vote", "out", (*YES_OF_THREE, (D, "no")), 7 * SECOND), filing("mark", D, 12 * SECOND))
+    steps = (
+        OUT,
+        build_vote_step("vote", "out", (*YES_OF_THREE, (D, "no")), 7 * SECOND),
+        filing("mark", D, 12 * SECOND),
+    )
     together, apart = played(model, steps), played(model, steps, share_execution=False)
 
     assert together.trace.digest() == apart.trace.digest()
@@ -345,8 +354,8 @@ def test_shared_work_changes_nothing(model):
 def test_real_signatures_change_nothing_but_the_signatures(model):
     steps = (
         OUT,
-        ballots("vote", "out", YES_OF_THREE, 7 * SECOND),
-        proposal("tired", B, Upgrade("2"), 12 * SECOND, 9 * SECOND),
+        build_vote_step("vote", "out", YES_OF_THREE, 7 * SECOND),
+        build_proposal_step("tired", B, Upgrade("2"), 12 * SECOND, 9 * SECOND),
     )
 
     def bare(made):
@@ -373,9 +382,9 @@ def test_votes_under_faults_hold_all_guarantees(model, seed):
     """Some run of each has a vote that a crash or a cut falls into."""
     steps = (
         OUT,
-        ballots("vote", "out", YES_OF_THREE, 7 * SECOND),
-        proposal("tired", D, Upgrade("2"), 20 * SECOND, 9 * SECOND),
-        ballots("some", "tired", ((A, "yes"), (D, "no")), 22 * SECOND),
+        build_vote_step("vote", "out", YES_OF_THREE, 7 * SECOND),
+        build_proposal_step("tired", D, Upgrade("2"), 20 * SECOND, 9 * SECOND),
+        build_vote_step("some", "tired", ((A, "yes"), (D, "no")), 22 * SECOND),
     )
     faults = (
         fault("crash", Crash((OFFICES[seed],)), 6, 4),

@@ -4,27 +4,38 @@ import math
 import statistics
 from itertools import pairwise
 
-from ipchain.scenario_driver.distributions import UNIT, exponential, exponential_at, normal, uniform
+from ipchain.scenario_driver.distributions import (
+    TABLE_UNIT,
+    build_exponential_table,
+    build_normal_table,
+    build_uniform_table,
+    compute_exponential_quantile,
+)
 
 
 def test_the_normal_table_is_the_normal_quantile():
     reference = statistics.NormalDist()
 
-    assert list(normal()) == [round(UNIT * reference.inv_cdf((i + 0.5) / UNIT)) for i in range(UNIT)]
-    assert sum(normal()) == 0
+    assert list(build_normal_table()) == [
+        round(TABLE_UNIT * reference.inv_cdf((i + 0.5) / TABLE_UNIT)) for i in range(TABLE_UNIT)
+    ]
+    assert sum(build_normal_table()) == 0
 
 
 def test_the_exponential_table_is_the_exponential_quantile():
-    worst = max(abs(exponential()[i] / UNIT + math.log((UNIT - i - 0.5) / UNIT)) for i in range(UNIT))
+    worst = max(
+        abs(build_exponential_table()[i] / TABLE_UNIT + math.log((TABLE_UNIT - i - 0.5) / TABLE_UNIT))
+        for i in range(TABLE_UNIT)
+    )
 
     assert worst < 1e-5
 
 
 def test_a_single_exponential_value_equals_that_of_the_table():
-    assert list(map(exponential_at, range(UNIT))) == list(exponential())
+    assert list(map(compute_exponential_quantile, range(TABLE_UNIT))) == list(build_exponential_table())
 
 
 def test_the_uniform_table_runs_evenly_from_minus_one_to_one():
-    assert uniform()[0] == 1 - UNIT
-    assert uniform()[-1] == UNIT - 1
-    assert {b - a for a, b in pairwise(uniform())} == {2}
+    assert build_uniform_table()[0] == 1 - TABLE_UNIT
+    assert build_uniform_table()[-1] == TABLE_UNIT - 1
+    assert {b - a for a, b in pairwise(build_uniform_table())} == {2}

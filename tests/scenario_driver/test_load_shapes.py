@@ -10,10 +10,10 @@ import pytest
 import ipchain
 from ipchain.problems import ScenarioError
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.data.dated_acts import read_acts
 from ipchain.scenario.describing.writer import self_contained
-from ipchain.scenario_driver.load import _changing
+from ipchain.scenario_driver.load import _generate_changing_arrivals
 
 ACTS = """\
 Date;Act;Office;Right;Party;Note
@@ -50,7 +50,9 @@ def test_arrivals_follow_a_ramp_and_a_jump():
         rate="200 / s", changes=[{"at": "4 s", "rate": "1000 / s", "ramp": True}, {"at": "6 s", "rate": "300 / s"}]
     )
     (load,) = ipchain.load(scenario.resolved()).value.load
-    counts = Counter(one.at_us // 2_000_000 for one in _changing(load, Fraction(1), RandomStream(1, "load")))
+    counts = Counter(
+        one.at_us // 2_000_000 for one in _generate_changing_arrivals(load, Fraction(1), RandomStream(1, "load"))
+    )
     assert dict(counts) == pytest.approx({0: 800, 1: 1600, 2: 2000, 3: 600}, rel=0.12)
 
 
@@ -121,7 +123,10 @@ def test_the_dates_of_a_table_move_the_calendar_and_the_page_counts_every_act(mo
     assert "1 of 4 background requests was refused" in page
     assert "2 renewals, 1 filing, 1 sale" in page
     at_office = ipchain.load(self_contained(scenario.value)).value
-    assert (at_office.calendar, latest_start(at_office)) == (date(2014, 5, 6), latest_start(scenario.value))
+    assert (at_office.calendar, find_latest_start_date(at_office)) == (
+        date(2014, 5, 6),
+        find_latest_start_date(scenario.value),
+    )
     with pytest.raises(ScenarioError, match="calendar: 2014-05-06"):
         scenario.set("calendar", "2020-01-01")
 

@@ -7,7 +7,7 @@ import pytest
 import ipchain
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import self_contained
-from ipchain.scenario_driver.topology import topology_of
+from ipchain.scenario_driver.topology import build_topology
 from ipchain.trace import NEVER
 
 ROWS = ["QM,QN,20", "QM,QN,20", "QM,QN,400", "QM,QN,timeout", "QM,QO,60", "QO,QM,80", "QN,QO,10", "QN,QO,-"]
@@ -26,7 +26,7 @@ def measured(tmp_path, monkeypatch):
 
 
 def test_each_direction_has_the_delays_and_the_loss_of_its_rows(measured):
-    network = topology_of(measured().value).make_network(1)
+    network = build_topology(measured().value).make_network(1)
 
     def shares(sender, receiver):
         drawn = Counter(network.copies(0, sender, [receiver], 0)[1][0] for _ in range(2000))

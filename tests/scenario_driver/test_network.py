@@ -5,14 +5,19 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.experiment.generated_scenarios import uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network
 from ipchain.experiment.validation.seats import Lines, Seats
 from ipchain.names import OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.network import Jitter, Link
 from ipchain.scenario_driver import network as network_model
-from ipchain.scenario_driver.network import DirectedLink, Network, out_of_whole
-from ipchain.scenario_driver.topology import groups_left, link_graph, mesh_links, route_links
+from ipchain.scenario_driver.network import DirectedLink, Network, scale_probability
+from ipchain.scenario_driver.topology import (
+    build_link_graph,
+    build_mesh_links,
+    build_route_links,
+    find_connected_groups,
+)
 from ipchain.trace import NEVER
 
 EM, RU, AU = OfficeId("EM"), OfficeId("RU"), OfficeId("AU")
@@ -47,7 +52,7 @@ def test_delays_have_the_stated_mean_and_spread(shape, mean, deviation):
 
 
 @pytest.mark.parametrize("shape", ["normal", "uniform", "exponential"])
-@pytest.mark.parametrize("loss", [1, out_of_whole(Fraction(1, 10))])
+@pytest.mark.parametrize("loss", [1, scale_probability(Fraction(1, 10))])
 def test_a_broadcast_on_lossy_links_draws_what_single_messages_draw(shape, loss):
     together, singly = (network(shape, loss=loss, spread_us=20_000) for _ in range(2))
     for _ in range(2_000):
@@ -90,21 +95,21 @@ def test_bursts_without_a_loss_change_no_draw():
 
 
 def test_a_share_of_messages_is_lost():
-    lost = fates(network(loss=out_of_whole(Fraction(1, 10))), 20_000).count((NEVER,))
+    lost = fates(network(loss=scale_probability(Fraction(1, 10))), 20_000).count((NEVER,))
 
     assert 0.09 < lost / 20_000 < 0.11
 
 
 def test_a_share_of_messages_comes_twice():
     twice = sum(
-        len(fate) == 2 for fate in fates(network(duplicate=out_of_whole(Fraction(1, 5)), disorder_us=50), 20_000)
+        len(fate) == 2 for fate in fates(network(duplicate=scale_probability(Fraction(1, 5)), disorder_us=50), 20_000)
     )
 
     assert 0.19 < twice / 20_000 < 0.21
 
 
 def test_reordering_lets_later_messages_overtake():
-    link = {"spread_us": 0, "reorder": out_of_whole(Fraction(1, 2)), "disorder_us": 90_000}
+    link = {"spread_us": 0, "reorder": scale_probability(Fraction(1, 2)), "disorder_us": 90_000}
     arrivals = [arrival for (arrival,) in fates(network(**link), 2_000)]
 
     assert len(set(arrivals)) > 900
@@ -151,15 +156,15 @@ LINKS = (Link(EM, RU), Link(RU, AU), Link(EM, AU, delay_us=900_000))
 
 
 def links_only(links=LINKS):
-    settings = uniform_network(100_000, jitter_us=5_000, loss=Fraction(1, 10))
+    settings = build_uniform_network(100_000, jitter_us=5_000, loss=Fraction(1, 10))
     settings = replace(settings, links=links, topology="links")
     delays = {(a, b): 100_000 for a in OFFICES for b in OFFICES if a != b}
-    return settings, link_graph(OFFICES, settings, delays)
+    return settings, build_link_graph(OFFICES, settings, delays)
 
 
 def test_messages_take_the_quickest_route_and_its_delays_add_up():
     _, graph = links_only()
-    links = route_links(graph, frozenset())
+    links = build_route_links(graph, frozenset())
 
     assert links[EM, RU].base_us == 100_000
     assert links[EM, AU].base_us == 200_000, "over RU, not over the slow direct link"
@@ -170,18 +175,18 @@ def test_messages_take_the_quickest_route_and_its_delays_add_up():
 def test_a_cut_leaves_the_longer_route_or_none():
     _, graph = links_only()
     cut = frozenset({(RU, AU), (AU, RU)})
-    assert route_links(graph, cut)[EM, AU].base_us == 900_000
-    assert groups_left(graph, cut) == (tuple(sorted((EM, RU, AU))),)
+    assert build_route_links(graph, cut)[EM, AU].base_us == 900_000
+    assert find_connected_groups(graph, cut) == (tuple(sorted((EM, RU, AU))),)
 
     cut |= {(EM, AU), (AU, EM)}
-    assert not route_links(graph, cut)[EM, AU].is_open
-    assert groups_left(graph, cut) == ((EM, RU), (AU,))
+    assert not build_route_links(graph, cut)[EM, AU].is_open
+    assert find_connected_groups(graph, cut) == ((EM, RU), (AU,))
 
 
 def test_links_override_a_mesh_one_way_or_both():
     settings, _ = links_only((Link(EM, RU, delay_us=1), Link(RU, AU, delay_us=2, jitter=Jitter(), one_way=True)))
     delays = {(a, b): 100_000 for a in OFFICES for b in OFFICES if a != b}
-    links = {(link.sender, link.receiver): link for link in mesh_links(OFFICES, settings, delays)}
+    links = {(link.sender, link.receiver): link for link in build_mesh_links(OFFICES, settings, delays)}
 
     assert (links[EM, RU].base_us, links[RU, EM].base_us) == (1, 1)
     assert (links[RU, AU].base_us, links[AU, RU].base_us) == (2, 100_000)

@@ -43,7 +43,7 @@ def test_an_office_that_starts_reads_its_clock_anew():
 def test_a_clock_is_right_once_it_has_no_errors_and_has_slewed():
     clock = OfficeClock(0, [ClockError(0, 0, 1000)])
     assert clock.reads(0) == 0
-    assert not clock.is_right_from(0)
+    assert not clock.is_correct_from(0)
     clock.set(0, [ClockError(0, 4 * SECOND, 0)])
     clock.set(2 * SECOND, [])
-    assert [clock.is_right_from(now * SECOND) for now in (2, 9, 10, 11)] == [False, False, True, True]
+    assert [clock.is_correct_from(now * SECOND) for now in (2, 9, 10, 11)] == [False, False, True, True]

@@ -5,17 +5,17 @@ from collections import Counter
 import pytest
 from msgspec.structs import replace
 
-from ipchain.answers.compose import draft_of
-from ipchain.answers.members import of_motion
-from ipchain.answers.settings import of_settings, setting_remarks
-from ipchain.checkers.judge import checkers_for, show_events
+from ipchain.answers.compose import build_draft
+from ipchain.answers.members import describe_motion
+from ipchain.answers.settings import list_setting_remarks, list_setting_statements
+from ipchain.checkers.judge import build_checkers, show_events
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.identity.keys import SigningVerifier
-from ipchain.ledger.transaction import endorsements_of, transaction_of
+from ipchain.ledger.transaction import decode_transaction, get_endorsements
 from ipchain.office.endorsements import Endorsed, Endorsers
 from ipchain.office.office import Office
 from ipchain.office.state import State
@@ -25,8 +25,8 @@ from ipchain.scenario.completing.guarantees import is_within_fault_bound
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario_driver import endorsing
-from ipchain.scenario_driver.office_setup import signers_and_verifier
-from ipchain.search.fuzz.settings import drawn_emergency, drawn_settings
+from ipchain.scenario_driver.office_setup import build_signers_and_verifier
+from ipchain.search.fuzz.settings import draw_emergency_schedule, draw_settings_schedule
 from ipchain.simulation.refounding import Refoundings
 from ipchain.trace import BlockCommitted, EntryExecuted, QuorumReached, SchemaUnread, VoteCast
 
@@ -92,7 +92,7 @@ def keys(said):
 
 def told(facts):
     """The keys of what a run says without being unfolded."""
-    draft = draft_of(facts)
+    draft = build_draft(facts)
     failure = (draft.failure.first, draft.failure.more) if draft.failure else ()
     return keys((*failure, *((one.answer, one.because[:2]) for one in draft.replies), draft.remarks))
 
@@ -100,7 +100,7 @@ def told(facts):
 def judged_again(facts, change):
     """The checks that break if `change` rewrites each record of the run."""
     scenario = facts.scenario
-    checkers = checkers_for(scenario, SigningVerifier(signers_and_verifier(scenario, "ideal")[0]))
+    checkers = build_checkers(scenario, SigningVerifier(build_signers_and_verifier(scenario, "ideal")[0]))
     show_events(checkers, [(at, one) for at, event in facts.trace.compact for one in change(at, event)])
     return {one.id for one in checkers if one.verdict(facts.end_us).finding is Finding.DOES_NOT_HOLD}
 
@@ -179,7 +179,7 @@ TWO = "{endorse: {assign: 2}}"
 
 
 def signatures(facts, step):
-    return 1 + len(endorsements_of(transaction_of(facts.requests[step].entry.body)))
+    return 1 + len(get_endorsements(decode_transaction(facts.requests[step].entry.body)))
 
 
 @pytest.mark.slow
@@ -229,7 +229,7 @@ def test_an_act_that_needs_more_offices_than_may_write_is_refused():
     facts = played(filing("mark", 1), suspension, sale("sale", 20), governance="{endorse: {assign: 5}}")
 
     assert facts.results["sale"].reason == "not-endorsed"
-    assert "endorsed-impossible" in keys(next(of_settings(facts)).first)
+    assert "endorsed-impossible" in keys(next(list_setting_statements(facts)).first)
     assert not broken(facts)
 
 
@@ -242,8 +242,10 @@ def test_a_stall_names_the_signatures_that_an_act_needs():
 
 @pytest.mark.parametrize("fault", ["crash", "pause"])
 def test_requests_that_wait_for_an_endorser_do_not_all_keep_asking(monkeypatch, fault):
-    asked, honest = [], endorsing.Endorsing._check
-    monkeypatch.setattr(endorsing.Endorsing, "_check", lambda *about: (asked.append(about[0]), honest(*about)))
+    asked, honest = [], endorsing.EndorsementCollector._check
+    monkeypatch.setattr(
+        endorsing.EndorsementCollector, "_check", lambda *about: (asked.append(about[0]), honest(*about))
+    )
     steps, away = [filing(f"m{n}", 2 + n / 4) for n in range(8)], f"{{at: 1 s, {fault}: US, for: 40 s}}"
     facts = played(*steps, governance="{endorse: {register: 5}}", faults=[away])
 
@@ -257,7 +259,7 @@ def test_a_named_block_that_has_passed_or_never_comes_is_told(block, key):
     facts = played(motion("named", 1, f"decision: upgrade, endorse: {{assign: 3}}, from_block: {block}"))
     (shown,) = gather_governance(facts).motions
 
-    assert key in keys(of_motion(facts, facts.steps["named"]).more)
+    assert key in keys(describe_motion(facts, facts.steps["named"]).more)
     assert (shown.in_force_from, shown.enacted) == (max(block, facts.motions["named"].enacted.height), block == 1)
 
 
@@ -335,7 +337,7 @@ def test_an_office_that_is_late_on_one_of_several_ledgers_is_told():
     schema = motion("schema", 50, "decision: upgrade, version: schema 2", ("JP", "KR", "US"))
     facts = RunFacts(run(loaded(LINKED.replace("steps: [", f"steps: [{schema}, {upgrade('US', 70)},")), measured=False))
 
-    assert "late" in keys(tuple(setting_remarks(facts)))
+    assert "late" in keys(tuple(list_setting_remarks(facts)))
     assert not broken(facts)
 
 
@@ -393,7 +395,7 @@ CUT_THEN_GONE = [
 
 def test_final_entries_that_only_crashed_offices_have_are_listed_as_lost():
     facts = played(filing("mark", 1), filing("lost", 7, "JP"), REFOUND, governance=CLAUSE, faults=CUT_THEN_GONE)
-    draft = draft_of(facts)
+    draft = build_draft(facts)
 
     assert (facts.outcome("lost"), facts.lost, facts.split) == ("final", {"lost": "refound"}, None)
     assert broken(facts) == {"nothing-lost"}
@@ -437,11 +439,11 @@ def test_rules_that_the_new_members_cannot_meet_give_way_to_the_default():
     facts = RunFacts(run(scenario, measured=False))
 
     assert (problems, facts.outcome("vote-ballots"), broken(facts)) == ((), "adopted", set())
-    assert "votes-by-head" in keys(of_motion(facts, facts.steps["vote"]).first)
+    assert "votes-by-head" in keys(describe_motion(facts, facts.steps["vote"]).first)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("drawn", [drawn_emergency, drawn_settings])
+@pytest.mark.parametrize("drawn", [draw_emergency_schedule, draw_settings_schedule])
 def test_a_drawn_schedule_is_written_as_a_file_that_plays_alike(drawn):
     for seed in range(3):
         schedule = drawn("hub", seed)
@@ -475,7 +477,7 @@ def test_a_refounding_outside_the_clause_is_refused_with_its_reason(fault, membe
     facts = played(REFOUND.replace("EM, GB", members), governance=CLAUSE, faults=[fault])
 
     assert (facts.results["refound"].reason, facts.held.refoundings) == (reason, {})
-    assert "refound-refused" in keys(next(of_settings(facts)).first)
+    assert "refound-refused" in keys(next(list_setting_statements(facts)).first)
 
 
 def test_offices_that_reach_each_other_and_decide_nothing_have_no_quorum():

@@ -12,10 +12,10 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.extend import Vote
 from ipchain.governance.voting_record import VotingRecord
-from ipchain.metrics.motions import records_of
+from ipchain.metrics.motions import build_voting_records
 from ipchain.plugins.mistakes import PluginError
 from ipchain.scenario.loader import load, parse
-from ipchain.sentences.catalogue import section
+from ipchain.sentences.catalogue import load_section
 from ipchain.trace import BallotTaken
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
@@ -59,7 +59,7 @@ def test_a_bloc_votes_as_one_and_loses_with_each_no():
     cast, facts = ballots(result), RunFacts(result)
     south = [(cast[name, "QR"], cast[name, "QS"]) for name in facts.motions]
     assert set(south) == {("yes", "yes"), ("no", "no")}
-    records = records_of(facts.motions_of_load)
+    records = build_voting_records(facts.motions_of_load)
     assert (records["QR"].lost, records["QR"].sided) == (south.count(("no", "no")), 20)
     assert (records["QM"].voted, records["QM"].sided) == (20, 0)
     assert [one.finding.name for _, one in facts.judged if not one.built_in] == ["HOLDS", "DOES_NOT_HOLD"]
@@ -96,7 +96,7 @@ def test_the_resolved_file_has_the_same_voters_and_the_page_has_their_table(tmp_
     (file := tmp_path / "t.ipchain.yaml").write_text(HEAD + MOTIONS + voters)
     ipchain.run(file).save(tmp_path / "run")
     assert load(str(next(tmp_path.rglob("scenario.resolved.yaml")))).voting == load(str(file)).voting
-    assert section("en", "governance")["caption-voters"] in next(tmp_path.rglob("report.html")).read_text()
+    assert load_section("en", "governance")["caption-voters"] in next(tmp_path.rglob("report.html")).read_text()
 
 
 @pytest.mark.parametrize(

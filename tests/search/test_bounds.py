@@ -10,8 +10,12 @@ from ipchain.consensus.raft.progress import Leadership
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.sections.faults import Crash, Fault, MessageFault
 from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import drawn
-from ipchain.search.fuzz.time_bounds import agrees_us, goes_on_us, settles_us
+from ipchain.search.fuzz.schedule import draw_schedule
+from ipchain.search.fuzz.time_bounds import (
+    compute_agreement_bound_us,
+    compute_progress_bound_us,
+    compute_recovery_bound_us,
+)
 from ipchain.search.fuzz.tuning import Pace
 
 PACE = Pace(10 * MILLISECOND, 100 * MILLISECOND, 10 * MILLISECOND, 500, tiny=False)
@@ -19,12 +23,12 @@ PACE = Pace(10 * MILLISECOND, 100 * MILLISECOND, 10 * MILLISECOND, 500, tiny=Fal
 
 def calm(model):
     """A schedule of this model without its faults and steps."""
-    return replace(drawn(model, 0, draw=1), faults=(), steps=())
+    return replace(draw_schedule(model, 0, draw=1), faults=(), steps=())
 
 
 def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_like_any(monkeypatch):
     """Found by this schedule: all offices waited for one whose delay was 16 timeouts."""
-    schedule = drawn("raft", 641, draw=1)
+    schedule = draw_schedule("raft", 641, draw=1)
     settings = replace(schedule.consensus.settings, commit_notice=False)  # the timing with which it was found
     schedule = replace(schedule, consensus=replace(schedule.consensus, settings=settings))
     assert play(schedule).broken == ()
@@ -41,28 +45,32 @@ def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_li
 
 @pytest.mark.parametrize(("model", "patiences"), [("raft", 25), ("pbft", 25), ("tendermint", 50)])
 def test_in_a_calm_schedule_only_new_leads_and_one_block_take_time(model, patiences):
-    rest_us = settles_us(calm(model), PACE, ()) - patiences * PACE.timeout_us
+    rest_us = compute_recovery_bound_us(calm(model), PACE, ()) - patiences * PACE.timeout_us
 
     assert 0 < rest_us < PACE.timeout_us
-    assert goes_on_us(calm(model).consensus.settings, PACE, ()) == 15 * PACE.timeout_us
+    assert compute_progress_bound_us(calm(model).consensus.settings, PACE, ()) == 15 * PACE.timeout_us
 
 
 def test_whatever_may_wait_takes_a_block_each_where_blocks_hold_one_entry():
-    scenario = drawn("authority", 20068, draw=1)
-    one_by_one, together = (settles_us(scenario, structs.replace(PACE, block_size=size), ()) for size in (1, 500))
+    scenario = draw_schedule("authority", 20068, draw=1)
+    one_by_one, together = (
+        compute_recovery_bound_us(scenario, structs.replace(PACE, block_size=size), ()) for size in (1, 500)
+    )
 
     assert one_by_one - together > 60 * (PACE.block_interval_us + 2 * PACE.delay_us)
 
 
 def test_where_a_message_holds_one_block_the_last_of_six_followers_waits_for_the_others():
     """Found by drawn schedules 69894 and 75559: one of six had the last old block after everybody else."""
-    scenario = replace(drawn("raft", 75559, draw=1), faults=())
+    scenario = replace(draw_schedule("raft", 75559, draw=1), faults=())
     tiny = scenario.consensus.settings
     roomy = replace(scenario.consensus, settings=replace(tiny, max_append_bytes=2_000))
 
     def old_us(offices):
         there = replace(scenario, offices=scenario.offices[:offices])
-        return settles_us(there, PACE, ()) - settles_us(replace(there, consensus=roomy), PACE, ())
+        return compute_recovery_bound_us(there, PACE, ()) - compute_recovery_bound_us(
+            replace(there, consensus=roomy), PACE, ()
+        )
 
     assert tiny.max_append_bytes == 1
     assert old_us(7) == 3 * old_us(3) > 0
@@ -71,11 +79,15 @@ def test_where_a_message_holds_one_block_the_last_of_six_followers_waits_for_the
 @pytest.mark.slow
 def test_all_may_agree_later_where_lagging_offices_get_blocks_one_by_one():
     """Found by drawn schedule 98838: six followers had missed forty blocks, and two at a time were given them."""
-    scenario = drawn("raft", 98838, draw=1)
+    scenario = draw_schedule("raft", 98838, draw=1)
     roomy = replace(scenario.consensus, settings=replace(scenario.consensus.settings, max_append_bytes=2_000))
 
-    assert agrees_us(replace(scenario, consensus=roomy), PACE) == 8 * SECOND < agrees_us(scenario, PACE)
-    assert agrees_us(calm("pbft"), PACE) == 8 * SECOND
+    assert (
+        compute_agreement_bound_us(replace(scenario, consensus=roomy), PACE)
+        == 8 * SECOND
+        < compute_agreement_bound_us(scenario, PACE)
+    )
+    assert compute_agreement_bound_us(calm("pbft"), PACE) == 8 * SECOND
     assert not play(scenario).broken
 
 
@@ -83,12 +95,16 @@ def test_an_office_whose_disk_may_have_forgotten_asks_the_others_first():
     stops = Fault("stops", "crash", Crash(("QM",), "after-persist"), 0, None, SECOND, "", 0)
     scenario = calm("raft")
 
-    assert settles_us(replace(scenario, faults=(stops,)), PACE, ()) - settles_us(scenario, PACE, ()) == 2 * SECOND
+    assert (
+        compute_recovery_bound_us(replace(scenario, faults=(stops,)), PACE, ())
+        - compute_recovery_bound_us(scenario, PACE, ())
+        == 2 * SECOND
+    )
 
 
 def test_only_a_raft_leader_on_lines_that_lose_much_is_given_longer():
     lossy = (MessageFault(Fraction(9, 10), ("QM",)),)
     raft, pbft = (calm(model).consensus.settings for model in ("raft", "pbft"))
 
-    assert goes_on_us(raft, PACE, lossy) == 28 * PACE.timeout_us
-    assert goes_on_us(pbft, PACE, lossy) == 15 * PACE.timeout_us
+    assert compute_progress_bound_us(raft, PACE, lossy) == 28 * PACE.timeout_us
+    assert compute_progress_bound_us(pbft, PACE, lossy) == 15 * PACE.timeout_us

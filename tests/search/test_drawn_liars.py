@@ -4,24 +4,24 @@ import pytest
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.completing.guarantees import byzantine_offices, is_within_fault_bound
+from ipchain.scenario.completing.guarantees import find_byzantine_offices, is_within_fault_bound
 from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import drawn, sometimes_with_liars, with_liars
-from ipchain.search.fuzz.votes import least_members
+from ipchain.search.fuzz.schedule import draw_schedule, maybe_with_byzantine_offices, with_byzantine_offices
+from ipchain.search.fuzz.votes import count_remaining_members
 
 BEAR_LIARS = [name for name, model in MODELS.items() if model.trust == "may lie"]
 
 
 def lying(model, seed):
-    return with_liars(drawn(model, seed), RandomStream(seed, "a test of liars"))
+    return with_byzantine_offices(draw_schedule(model, seed), RandomStream(seed, "a test of liars"))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_some_lie_and_never_too_many(model):
     schedules = [lying(model, seed) for seed in range(100)]
-    assert all(byzantine_offices(one) and is_within_fault_bound(one) for one in schedules)
-    assert all(MODELS[model].tolerated(least_members(one)) >= 1 for one in schedules), "whoever is expelled"
+    assert all(find_byzantine_offices(one) and is_within_fault_bound(one) for one in schedules)
+    assert all(MODELS[model].tolerated(count_remaining_members(one)) >= 1 for one in schedules), "whoever is expelled"
     ways = {way for one in schedules for fault in one.faults for way in getattr(fault.what, "behaviours", ())}
     assert len(ways) >= 24
 
@@ -37,29 +37,36 @@ def test_a_schedule_with_liars_breaks_nothing(model, seed):
 @pytest.mark.slow
 def test_liars_can_be_asked_for_in_every_schedule():
     usual, all_lie = (
-        [drawn("pbft", seed) for seed in range(40)],
-        [drawn("pbft", seed, liars=True) for seed in range(40)],
+        [draw_schedule("pbft", seed) for seed in range(40)],
+        [draw_schedule("pbft", seed, liars=True) for seed in range(40)],
     )
-    assert all(map(byzantine_offices, all_lie))
-    assert [one for one in usual if byzantine_offices(one)] == [
-        lies for one, lies in zip(usual, all_lie, strict=True) if byzantine_offices(one)
+    assert all(map(find_byzantine_offices, all_lie))
+    assert [one for one in usual if find_byzantine_offices(one)] == [
+        lies for one, lies in zip(usual, all_lie, strict=True) if find_byzantine_offices(one)
     ], "those that had some keep them"
 
 
 def test_under_a_crash_fault_model_the_schedule_stays():
-    scenario = drawn("raft", 3)
-    assert with_liars(scenario, RandomStream(3, "a test of liars")) is scenario
-    honest = next(one for seed in range(20) if not byzantine_offices(one := drawn("pbft", seed)))
+    scenario = draw_schedule("raft", 3)
+    assert with_byzantine_offices(scenario, RandomStream(3, "a test of liars")) is scenario
+    honest = next(one for seed in range(20) if not find_byzantine_offices(one := draw_schedule("pbft", seed)))
     kept = [
-        seed for seed in range(100) if sometimes_with_liars(honest, RandomStream(seed, "a test of liars")) is honest
+        seed
+        for seed in range(100)
+        if maybe_with_byzantine_offices(honest, RandomStream(seed, "a test of liars")) is honest
     ]
     assert 60 < len(kept) < 95
 
 
 def test_no_office_lies_among_members_that_became_too_few():
     """Seed 49 forked: one of four members was expelled, and three tolerate no liar."""
-    assert play(drawn("pbft", 49, liars=True, draw=1)).breaches == ()
+    assert play(draw_schedule("pbft", 49, liars=True, draw=1)).breaches == ()
 
 
 def test_a_twin_that_hears_its_other_half_through_others_does_not_write_to_itself():
-    assert play(with_liars(drawn("hotstuff", 2424, draw=1), RandomStream(2424, "fuzz:hotstuff:liars"))).breaches == ()
+    assert (
+        play(
+            with_byzantine_offices(draw_schedule("hotstuff", 2424, draw=1), RandomStream(2424, "fuzz:hotstuff:liars"))
+        ).breaches
+        == ()
+    )

@@ -10,13 +10,13 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.expectations import Eventually
 from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.fuzz.fault_kinds import KINDS
-from ipchain.search.fuzz.schedule import drawn
+from ipchain.search.fuzz.fault_kinds import FAULT_KINDS
+from ipchain.search.fuzz.schedule import draw_schedule
 
 
 @cache
 def hundred(model):
-    return [drawn(model, seed) for seed in range(100)]
+    return [draw_schedule(model, seed) for seed in range(100)]
 
 
 def core_of(scenario):
@@ -54,7 +54,7 @@ def test_the_core_is_a_quorum_and_not_always_more(model):
 def test_every_kind_of_fault_is_drawn_and_no_schedule_has_only_one_mix():
     mixes = [frozenset(fault.kind for fault in one.faults) for one in hundred("raft")]
 
-    assert frozenset().union(*mixes) == {*KINDS, "insist"}
+    assert frozenset().union(*mixes) == {*FAULT_KINDS, "insist"}
     assert len(set(mixes)) > 50
 
 
@@ -62,7 +62,7 @@ def test_every_kind_of_fault_is_drawn_and_no_schedule_has_only_one_mix():
 @pytest.mark.parametrize("model", MODELS)
 def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
     for seed in range(5):
-        schedule = drawn(model, seed)
+        schedule = draw_schedule(model, seed)
         file = tmp_path / f"{schedule.name}.ipchain.yaml"
         file.write_text(dump_resolved_yaml(schedule), encoding="utf-8")
         assert play(load(file)).digest == play(schedule).digest
@@ -79,7 +79,7 @@ def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
     ],
 )
 def test_what_once_broke_holds(model, seed):
-    assert play(drawn(model, seed, draw=1)).broken == ()
+    assert play(draw_schedule(model, seed, draw=1)).broken == ()
 
 
 def test_a_restarted_hotstuff_leader_extends_the_certificate_in_its_own_timeout():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.search.fuzz.coverage import FAR_BEHIND, PROBES, situations_reached
+from ipchain.search.fuzz.coverage import FAR_BEHIND_BLOCKS, PROBES, list_situations_reached
 from ipchain.trace import BlockCommitted, NodeProposed, RoundEntered, VoteCast
 
 
@@ -24,8 +24,8 @@ CASES = {
         [vote("QM", "election", 3, "QM", 0), vote("QN", "election", 4, "QN", 0), vote("QP", "election", 3, "QM", 0)],
     ),
     ("hub", "an office fetches many blocks that it missed"): (
-        [block("QM", 1), block("QM", 1 + FAR_BEHIND), block("QN", 1)],
-        [block("QM", 1), block("QM", 1 + FAR_BEHIND), block("QN", 2)],
+        [block("QM", 1), block("QM", 1 + FAR_BEHIND_BLOCKS), block("QN", 1)],
+        [block("QM", 1), block("QM", 1 + FAR_BEHIND_BLOCKS), block("QN", 2)],
     ),
     ("pbft", "a view is left before it has begun"): (
         [vote("QM", "view-change", 1, "a", 0), vote("QM", "view-change", 2, "b", 0)],
@@ -61,5 +61,5 @@ CASES = {
 def test_a_situation_is_told_from_what_is_only_near(model, situation):
     happens, is_near = CASES[model, situation]
     assert situation in PROBES[model]
-    assert situation in situations_reached(model, [(at, event) for at, event in enumerate(happens)])
-    assert situation not in situations_reached(model, [(at, event) for at, event in enumerate(is_near)])
+    assert situation in list_situations_reached(model, [(at, event) for at, event in enumerate(happens)])
+    assert situation not in list_situations_reached(model, [(at, event) for at, event in enumerate(is_near)])

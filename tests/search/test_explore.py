@@ -8,8 +8,8 @@ from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.errors import UsageError
-from ipchain.search.exploration.diagram import diagram
-from ipchain.search.exploration.explore import exploration
+from ipchain.search.exploration.diagram import format_story_diagram
+from ipchain.search.exploration.explore import build_exploration
 from ipchain.search.exploration.global_state import CRASH, Allowed, Step
 from ipchain.search.exploration.search import NoLongerApplies
 from ipchain.trace import CopyConfirmed
@@ -21,7 +21,7 @@ from ipchain.trace import CopyConfirmed
     [("raft", 4_000), ("pbft", 3_000), ("hotstuff", 1_000), ("tendermint", 1_000), ("authority", 1_000), ("hub", 500)],
 )
 def test_nothing_breaks_in_the_first_worlds(model, worlds):
-    found = exploration(model).run(2, worlds)
+    found = build_exploration(model).run(2, worlds)
     assert not found.broken
     assert found.progress.worlds >= worlds, "as many as were asked for"
     assert found.progress.longest > 20, "whole stories, not beginnings"
@@ -29,16 +29,16 @@ def test_nothing_breaks_in_the_first_worlds(model, worlds):
 
 def test_everything_is_decided_when_nothing_surprises():
     for model in ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub"):
-        explored = exploration(model)
+        explored = build_exploration(model)
         next_steps, world = explored.next_steps, explored.next_steps.first
-        while (step := next_steps.usual(world)) is not None:
+        while (step := next_steps.find_default_step(world)) is not None:
             world, _ = next_steps.after(world, step)
         heights = [len(next_steps.transitions.office_states[one].ledger) for one in world.office_states]
         assert min(heights) >= 1, (model, heights)
 
 
 def test_a_search_ends_by_itself_when_no_world_is_left():
-    found = exploration("hub", allowed=Allowed(rings=2, entries=1)).run(1, 100_000)
+    found = build_exploration("hub", allowed=Allowed(rings=2, entries=1)).run(1, 100_000)
     assert found.whole
     assert found.progress.surprises == 1
 
@@ -49,23 +49,25 @@ def test_an_answer_from_an_old_copy_is_found_with_reads(monkeypatch):
         return (Observe(CopyConfirmed("AA", reference, self._replica.commit)),)
 
     for model in ("raft", "pbft"):
-        assert not exploration(model, allowed=Allowed(rings=2, reads=1)).run(1, 1_500).broken
+        assert not build_exploration(model, allowed=Allowed(rings=2, reads=1)).run(1, 1_500).broken
     monkeypatch.setattr(RaftCore, "confirm", at_once)
-    explored = exploration("raft", allowed=Allowed(rings=2, reads=1))
+    explored = build_exploration("raft", allowed=Allowed(rings=2, reads=1))
     found = explored.run(1, 5_000)
 
     assert found.broken.startswith("old-answer")
-    assert "is asked for the latest" in list(diagram(explored.next_steps, explored.offices, found.story))[-1]
+    assert (
+        "is asked for the latest" in list(format_story_diagram(explored.next_steps, explored.offices, found.story))[-1]
+    )
 
 
 def test_a_model_without_reads_refuses_them():
     with pytest.raises(UsageError, match="hub has no linearizable reads"):
-        exploration("hub", allowed=Allowed(reads=1))
+        build_exploration("hub", allowed=Allowed(reads=1))
 
 
 @pytest.mark.slow
 def test_the_same_search_sees_the_same_worlds():
-    one, other = (exploration("raft").run(2, 5_000).progress for _ in range(2))
+    one, other = (build_exploration("raft").run(2, 5_000).progress for _ in range(2))
     assert one == other
 
 
@@ -73,7 +75,7 @@ def test_the_same_search_sees_the_same_worlds():
 def test_an_office_that_votes_as_often_as_it_is_asked_is_found(monkeypatch):
     """R04 and R05 of the list of known mistakes."""
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
-    found = exploration("raft").run(2, 50_000)
+    found = build_exploration("raft").run(2, 50_000)
     assert "one-vote-per-term" in found.broken
     assert len(found.story) <= 12, "two candidates of one term, and one who says yes to both"
 
@@ -82,18 +84,18 @@ def test_an_office_that_votes_as_often_as_it_is_asked_is_found(monkeypatch):
 def test_a_log_cut_by_every_append_is_found(monkeypatch):
     """R07: a delayed message takes away what came after it."""
     monkeypatch.setattr(rules, "missing_from", lambda *_: 0)
-    found = exploration("raft").run(2, 60_000)
+    found = build_exploration("raft").run(2, 60_000)
     assert found.broken
 
 
 def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     """m33: two groups of two decide by themselves."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: byzantine_quorum(members) - 1)
-    explored = exploration("pbft")
+    explored = build_exploration("pbft")
     found = explored.run(1, 10_000)
     assert found.broken.startswith("same-ledger")
     assert explored.search.replay(found.story) == found.broken
-    picture = "\n".join(diagram(explored.next_steps, explored.offices, found.story))
+    picture = "\n".join(format_story_diagram(explored.next_steps, explored.offices, found.story))
     assert "are cut off from each other" in picture
     assert "o------>*" in picture
 
@@ -101,7 +103,7 @@ def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
 @pytest.mark.slow
 def test_a_shortened_story_needs_each_of_its_steps(monkeypatch):
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
-    explored = exploration("raft")
+    explored = build_exploration("raft")
     found = explored.run(2, 50_000)
     for place in range(len(found.story)):
         without = found.story[:place] + found.story[place + 1 :]
@@ -113,5 +115,5 @@ def test_a_shortened_story_needs_each_of_its_steps(monkeypatch):
 
 def test_a_story_that_cannot_happen_says_where():
     with pytest.raises(NoLongerApplies) as told:
-        exploration("raft").search.replay([Step(0, -1), Step(1, CRASH)])
+        build_exploration("raft").search.replay([Step(0, -1), Step(1, CRASH)])
     assert told.value.at == 1

@@ -8,11 +8,11 @@ import pytest
 from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
 from ipchain.rights.clauses import EDITION_2026, NEWEST_EDITION
-from ipchain.scenario.data.law_editions import profiles_under
+from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.search.fuzz.campaign import Breach, play_for, schedule_of
-from ipchain.search.fuzz.schedule import drawn_history
+from ipchain.search.fuzz.schedule import draw_history_schedule
 
 
 @pytest.mark.parametrize("model", ["hub", "raft", "pbft"])
@@ -22,11 +22,11 @@ def test_the_default_draw_is_under_the_newest_law(model):
 
 def test_the_offices_of_a_schedule_have_its_law():
     for draw, law in (("latest", NEWEST_EDITION), (6, EDITION_2026)):
-        schedule = drawn_history("raft", 1, draw)
+        schedule = draw_history_schedule("raft", 1, draw)
         profiles = {office.code: office.legal for office in schedule.offices}
 
         assert schedule.law == law
-        assert profiles == profiles_under(law, profiles)
+        assert profiles == load_profiles_under(law, profiles)
 
 
 @pytest.mark.parametrize(("options", "draw"), [([], "latest"), (["--draw", "latest"], "latest"), (["--draw", "2"], 2)])

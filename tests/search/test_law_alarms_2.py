@@ -3,7 +3,7 @@
 import pytest
 
 from ipchain.search.fuzz.campaign import play_alone
-from ipchain.search.fuzz.schedule import drawn_story
+from ipchain.search.fuzz.schedule import draw_story_schedule
 
 SEEDS = {
     "a national phase has the transitional law of its international filing": 2000389,
@@ -18,4 +18,4 @@ SEEDS = {
 @pytest.mark.sampled(2)
 @pytest.mark.parametrize("seed", SEEDS.values(), ids=SEEDS)
 def test_the_story_raises_no_alarm(seed):
-    assert play_alone(drawn_story(seed, 6)).broken == ()
+    assert play_alone(draw_story_schedule(seed, 6)).broken == ()

@@ -12,14 +12,14 @@ from ipchain.cli.app import main
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.rights import dealing
-from ipchain.rights.right import plain
-from ipchain.rights.royalties import balance
+from ipchain.rights.right import to_plain_values
+from ipchain.rights.royalties import compute_royalty_balance
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.search.fuzz import campaign
 from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.law import events_of
-from ipchain.search.fuzz.schedule import drawn_story
+from ipchain.search.fuzz.law import execute_story
+from ipchain.search.fuzz.schedule import draw_story_schedule
 from ipchain.trace import EntryExecuted
 
 
@@ -49,11 +49,11 @@ def rulings(events):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_the_file_of_a_story_gets_the_same_rulings_with_consensus(seed):
-    story = drawn_story(seed)
+    story = draw_story_schedule(seed)
     written, problems = parse(dump_resolved_yaml(story), story.name)
     assert written is not None, problems
 
-    assert rulings(events_of(story)) == rulings(event for _, event in run(written, measured=False).trace)
+    assert rulings(execute_story(story)) == rulings(event for _, event in run(written, measured=False).trace)
 
 
 @pytest.mark.slow
@@ -74,7 +74,9 @@ def searched(seeds, tmp_path):
 
 @pytest.mark.slow
 def test_a_story_that_cannot_be_drawn_is_a_finding_and_the_search_goes_on(monkeypatch, capsys, tmp_path):
-    monkeypatch.setattr(campaign, "drawn_story", lambda seed, draw: 1 // 0 if seed == 1 else drawn_story(seed, draw))
+    monkeypatch.setattr(
+        campaign, "draw_story_schedule", lambda seed, draw: 1 // 0 if seed == 1 else draw_story_schedule(seed, draw)
+    )
     code, record = searched("0-2", tmp_path)
 
     assert (code, record["schedules"], record["broken"]) == (70, 3, {"fault-in-ipchain": 1})
@@ -84,7 +86,7 @@ def test_a_story_that_cannot_be_drawn_is_a_finding_and_the_search_goes_on(monkey
 @pytest.mark.slow
 def test_a_crash_while_a_story_is_shortened_keeps_the_record(monkeypatch, tmp_path):
     monkeypatch.setattr(dealing, "is_frozen", lambda *_: False)
-    monkeypatch.setattr(fuzz, "smallest", lambda *_: 1 // 0)
+    monkeypatch.setattr(fuzz, "shrink_story", lambda *_: 1 // 0)
     code, record = searched("0-39", tmp_path)
 
     assert (code, record["broken"]) == (70, {"register-rules": 1})
@@ -261,7 +263,7 @@ def test_two_copies_that_differ_in_a_field_of_2027_02_have_different_digests(fie
         f"ipchain: 1\ntitle: One\noffices: [US]\nparties: {{ann: {{name: Ann, home: US}}}}\n{steps}", "one"
     )
     right = RunFacts(run(scenario, measured=False)).law.rights["nova"]
-    assert plain(right.with_part(replace(right.parts[0], **field))) != plain(right)
+    assert to_plain_values(right.with_part(replace(right.parts[0], **field))) != to_plain_values(right)
 
 
 @pytest.mark.parametrize(("law", "follows_the_decision"), [("2027-01", True), ("2027-02", False)])
@@ -289,7 +291,7 @@ steps:
     french, british = (right.part(office, facts.day) for office in ("FR", "GB"))
     decided_on, expired_on = british.stays[-1].since, right.end(french).day
     assert expired_on.year == decided_on.year + 5
-    now = balance(right.items.duties[0], right, facts.day, facts.files["GB"].legal)
+    now = compute_royalty_balance(right.items.duties[0], right, facts.day, facts.files["GB"].legal)
     assert now.stopped_on == (decided_on if follows_the_decision else expired_on)
 
 

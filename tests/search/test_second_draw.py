@@ -14,18 +14,18 @@ from ipchain.names import SECOND
 from ipchain.office.mempool import Mempool
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.scenario.sections.steps import OUTCOMES
+from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
 from ipchain.search.fuzz.campaign import play, schedule_of, variant_of
-from ipchain.search.fuzz.coverage import never_refused, pairs_reached
+from ipchain.search.fuzz.coverage import collect_state_event_pairs, list_unused_refusals
 from ipchain.search.fuzz.guidance import Corpus
-from ipchain.search.fuzz.hash_seeds import begin, differing, started
-from ipchain.search.fuzz.schedule import drawn
+from ipchain.search.fuzz.hash_seeds import find_hash_seed_dependent, send_first_schedule, start_hash_seed_worker
+from ipchain.search.fuzz.schedule import draw_schedule
 from ipchain.trace import LeaderChosen, Rejected, SteppedDown
 
 
 @pytest.mark.slow
 def test_the_third_draw_changes_only_the_schedules_with_a_story():
-    pairs = [(drawn("hub", seed, draw=2), drawn("hub", seed, draw=3)) for seed in range(24)]
+    pairs = [(draw_schedule("hub", seed, draw=2), draw_schedule("hub", seed, draw=3)) for seed in range(24)]
     told = [third for second, third in pairs if third != second]
 
     assert not any(office.legal.since_2027 for second, _ in pairs for office in second.offices)
@@ -40,7 +40,7 @@ def test_the_third_draw_changes_only_the_schedules_with_a_story():
     "seed", [48, 355], ids=["a title decided twice settles the claims", "a designated court protects nothing"]
 )
 def test_a_story_that_showed_a_fault_holds(seed):
-    assert play(drawn("raft", seed, draw=3)).broken == ()
+    assert play(draw_schedule("raft", seed, draw=3)).broken == ()
 
 
 @pytest.mark.slow
@@ -51,7 +51,7 @@ def test_every_act_and_every_occasion_is_drawn():
     checks = Counter(check.id for one in schedules for check in one.expect)
 
     # These need a second ledger.
-    assert set(OUTCOMES) - verbs == {"recognise", "move", "enrol", "merge", "split"}
+    assert set(OUTCOMES_BY_VERB) - verbs == {"recognise", "move", "enrol", "merge", "split"}
     assert min(faults["deaf"], faults["late-reorder"], faults["deposed-0"], checks["steady-leader"]) >= 8
     assert checks["due-dates"] >= 50
     assert any(not office.invented for one in schedules for office in one.offices)
@@ -91,13 +91,13 @@ def test_variants_are_drawn_of_the_schedules_that_reached_something_first():
 def test_the_same_event_in_another_state_is_another_pair():
     refusal = Rejected("QM", "QN", "PreVote", "leader-alive")
     events = (LeaderChosen("QM", 1), refusal, SteppedDown("QM", 1, "no-quorum"), refusal)
-    pairs = pairs_reached(enumerate(events))
+    pairs = collect_state_event_pairs(enumerate(events))
 
     assert {state for state, event in pairs if event == "refuses PreVote (leader-alive)"} == {
         "leader, last: leads",
         "follower, last: steps down (no-quorum)",
     }
-    assert set(never_refused("raft", ())) - set(never_refused("raft", pairs)) == {"leader-alive"}
+    assert set(list_unused_refusals("raft", ())) - set(list_unused_refusals("raft", pairs)) == {"leader-alive"}
 
 
 @pytest.mark.slow
@@ -125,28 +125,28 @@ Mempool.next_batch = lambda self, now, size: honest(self, now + list(set("abcdef
 
 @pytest.mark.slow
 def test_a_clean_schedule_has_one_trace_under_both_hash_seeds():
-    with started() as first:
-        assert differing([drawn("hub", 0)], first, ["another digest"]) == []
+    with start_hash_seed_worker() as first:
+        assert find_hash_seed_dependent([draw_schedule("hub", 0)], first, ["another digest"]) == []
 
 
 @pytest.mark.slow
 def test_one_new_process_is_enough_where_it_agrees_with_this_one(monkeypatch):
     monkeypatch.delenv("PYTHONHASHSEED", raising=False)
-    monkeypatch.delattr("ipchain.search.fuzz.hash_seeds.started")
-    schedule = drawn("hub", 0)
+    monkeypatch.delattr("ipchain.search.fuzz.hash_seeds.start_hash_seed_worker")
+    schedule = draw_schedule("hub", 0)
 
-    with started() as first:
-        assert differing([schedule], first, [play(schedule).digest]) == []
+    with start_hash_seed_worker() as first:
+        assert find_hash_seed_dependent([schedule], first, [play(schedule).digest]) == []
 
 
 def test_a_repeating_process_that_has_failed_is_reported_at_the_end():
-    schedule = drawn("hub", 0)
+    schedule = draw_schedule("hub", 0)
 
-    with started("no number") as first:
+    with start_hash_seed_worker("no number") as first:
         first.wait()
-        begin(first, schedule)
+        send_first_schedule(first, schedule)
         with pytest.raises(ComputerError, match="another hash seed failed"):
-            differing([schedule], first, ["a digest"], begun=1)
+            find_hash_seed_dependent([schedule], first, ["a digest"], begun=1)
 
 
 @pytest.mark.slow
@@ -167,7 +167,7 @@ def test_a_slow_network_is_not_calm_enough_to_keep_a_leader():
     calm = next(
         one
         for seed in range(100)
-        if not (one := drawn("pbft", seed)).faults and any(check.id == "steady-leader" for check in one.expect)
+        if not (one := draw_schedule("pbft", seed)).faults and any(check.id == "steady-leader" for check in one.expect)
     )
     timeout_us = calm.consensus.settings.view_change_timeout_us
     slow = replace(calm, network=replace(calm.network, delay_us=timeout_us))
@@ -181,7 +181,7 @@ def test_a_slow_network_is_not_calm_enough_to_keep_a_leader():
 def test_an_entry_that_arrives_before_its_key_is_admitted_with_the_key(monkeypatch):
     gained, honest = [], Mempool.admit_early
     monkeypatch.setattr(Mempool, "admit_early", lambda *about: gained.append(honest(*about)) or gained[-1])
-    schedules = (drawn("authority", seed) for seed in range(200))
+    schedules = (draw_schedule("authority", seed) for seed in range(200))
     for one in schedules:
         if any(step.verb == "rotate-key" for step in one.steps):
             assert play(one).broken == ()
@@ -193,7 +193,7 @@ def test_an_entry_that_arrives_before_its_key_is_admitted_with_the_key(monkeypat
 
 @pytest.mark.parametrize("seed", [2553, 2680])
 def test_a_held_entry_that_its_office_has_proposed_itself_holds_no_later_one_back(seed):
-    played = play(drawn("authority", seed, draw=6))
+    played = play(draw_schedule("authority", seed, draw=6))
 
     assert "steady-leader" in played.tested
     assert played.broken == ()

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.search.exploration.state_digest import START_US, state_digest
+from ipchain.search.exploration.state_digest import START_US, compute_state_digest
 
 
 class Office:
@@ -25,8 +25,8 @@ class Office:
 
 def test_equal_things_are_alike_whatever_the_hour():
     one, other = Office(START_US + 5, {1: "a"}), Office(START_US + 105, {1: "a"})
-    assert state_digest(START_US + 10, one) == state_digest(START_US + 110, other)
-    assert state_digest(START_US + 10, one) != state_digest(START_US + 110, one), "it waits longer"
+    assert compute_state_digest(START_US + 10, one) == compute_state_digest(START_US + 110, other)
+    assert compute_state_digest(START_US + 10, one) != compute_state_digest(START_US + 110, one), "it waits longer"
 
 
 @pytest.mark.parametrize(
@@ -43,26 +43,26 @@ def test_equal_things_are_alike_whatever_the_hour():
     ],
 )
 def test_what_differs_in_shape_is_not_alike(one, other):
-    assert state_digest(START_US, one) != state_digest(START_US, other)
+    assert compute_state_digest(START_US, one) != compute_state_digest(START_US, other)
 
 
 def test_one_thing_in_two_places_is_not_two_equal_ones():
     """A change of it is seen in both."""
     shared = [1]
-    assert state_digest(START_US, [shared, shared]) != state_digest(START_US, [[1], [1]])
+    assert compute_state_digest(START_US, [shared, shared]) != compute_state_digest(START_US, [[1], [1]])
     one, other = tuple("ab"), tuple("ab")  # these cannot change
-    assert state_digest(START_US, [one, one]) == state_digest(START_US, [one, other])
+    assert compute_state_digest(START_US, [one, one]) == compute_state_digest(START_US, [one, other])
 
 
 def test_what_an_office_does_next_counts():
     one, other = Office(0, []), Office(0, [])
     one.role, other.role = one.follow, other.lead
-    assert state_digest(START_US, one) != state_digest(START_US, other)
+    assert compute_state_digest(START_US, one) != compute_state_digest(START_US, other)
     other.role = other.follow
-    assert state_digest(START_US, one) == state_digest(START_US, other)
+    assert compute_state_digest(START_US, one) == compute_state_digest(START_US, other)
 
 
 def test_things_that_hold_each_other_come_to_an_end():
     fire_timer = Office(0, [])
     fire_timer.heard.append(fire_timer)
-    assert state_digest(START_US, fire_timer) == state_digest(START_US, fire_timer)
+    assert compute_state_digest(START_US, fire_timer) == compute_state_digest(START_US, fire_timer)

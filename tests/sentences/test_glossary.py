@@ -7,15 +7,15 @@ from msgspec.structs import asdict
 
 from ipchain.errors import UsageError
 from ipchain.scenario.describing.explain import explain
-from ipchain.sentences.glossary import glossary
+from ipchain.sentences.glossary import load_glossary
 
 
 def rows():
-    return [asdict(row) for row in glossary()]
+    return [asdict(row) for row in load_glossary()]
 
 
 def test_no_row_is_there_twice():
-    assert len(set(glossary())) == len(glossary()) > 100
+    assert len(set(load_glossary())) == len(load_glossary()) > 100
 
 
 def test_the_false_friends_are_there_with_a_meaning_for_each_side():

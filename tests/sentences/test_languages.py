@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.adversary.catalogue import DECEITS
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.checkers.verdict import observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import InvariantViolation
@@ -24,16 +24,22 @@ from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import State
 from ipchain.rights.reasons import REASONS
-from ipchain.scenario.completing.captions import fault_caption, step_caption
-from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.completing.requirements import requirement
-from ipchain.scenario.completing.run_names import names_of
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.completing.captions import format_fault_caption, format_step_caption
+from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.completing.requirements import describe_requirement
+from ipchain.scenario.completing.run_names import build_display_names
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, BUILT_IN, NEVER, Always
-from ipchain.scenario.sections.steps import OUTCOMES
-from ipchain.sentences.catalogue import LANGUAGES, catalogue, section, word
-from ipchain.sentences.models import model_promise
+from ipchain.scenario.sections.expectations import Always
+from ipchain.scenario.sections.guarantee_words import (
+    AGREE_AFTER_FAULTS,
+    BUILT_IN_GUARANTEES,
+    GUARANTEE_BY_BREACH,
+    GUARANTEE_DESCRIPTIONS,
+)
+from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
+from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section, translate_word
+from ipchain.sentences.models import describe_fault_tolerance
 from ipchain.sentences.sentence import PLACEHOLDER, translate
 
 PACKAGE = Path(ipchain.__file__).parent
@@ -47,33 +53,33 @@ def facts(template):
 
 
 def chinese(name):
-    return set(section("zh", name))
+    return set(load_section("zh", name))
 
 
 def test_every_english_sentence_has_its_chinese():
-    assert {key for key in catalogue("en") if not key.startswith(("word-", "terminal."))} - set(
-        catalogue("zh")
+    assert {key for key in load_catalogue("en") if not key.startswith(("word-", "terminal."))} - set(
+        load_catalogue("zh")
     ) == set()
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_translation_has_known_keys_with_the_same_facts_and_known_formats(language):
-    english = catalogue("en")
-    for key, template in catalogue(language).items():
+    english = load_catalogue("en")
+    for key, template in load_catalogue(language).items():
         name = key.partition(".")[0]
-        if section("en", name) and not name.startswith("word-"):
+        if load_section("en", name) and not name.startswith("word-"):
             assert facts(template) == facts(english[key]), key
         for _, spec in PLACEHOLDER.findall(template):
-            is_word_list = section("en", f"word-{spec}") or chinese(f"word-{spec}")
+            is_word_list = load_section("en", f"word-{spec}") or chinese(f"word-{spec}")
             assert spec in {"", "and", "also", "capital", *"tucols"} or "|" in spec or is_word_list, key
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_reading_by_section_finds_what_tomllib_finds_in_the_whole_file(language):
     whole = tomllib.loads((PACKAGE / "sentences" / f"{language}.toml").read_text(encoding="utf-8"))
-    assert {key.partition(".")[0] for key in catalogue(language)} == set(whole)
+    assert {key.partition(".")[0] for key in load_catalogue(language)} == set(whole)
     for name in whole.keys() - {"terms"}:
-        assert list(section(language, name).items()) == list(whole[name].items())
+        assert list(load_section(language, name).items()) == list(whole[name].items())
 
 
 @pytest.mark.slow
@@ -84,7 +90,7 @@ def test_the_terminal_section_has_exactly_the_keys_that_the_code_uses():
         names = re.findall(r'^(\w+)(?:: Final)? = Section\("terminal"\)', source, re.MULTILINE)
         for name in names:
             asked.update(re.findall(rf'\b{name}\(\s*"([\w-]+)"', source))
-    assert asked == set(section("en", "terminal"))
+    assert asked == set(load_section("en", "terminal"))
 
 
 def test_a_key_that_english_lacks_is_a_bug():
@@ -96,28 +102,32 @@ def test_every_closed_list_has_its_chinese():
     assert chinese("reasons") == set(REASONS)
     assert chinese("vote-reasons") == set(MOTION_REASONS)
     assert chinese("legal") >= set(EFFECT_REASONS)
-    assert chinese("word-verb") >= {*VERBS, *OUTCOMES}
-    assert chinese("word-outcome") >= {word for ends in OUTCOMES.values() for word in ends}
+    assert chinese("word-verb") >= {*VERBS, *OUTCOMES_BY_VERB}
+    assert chinese("word-outcome") >= {word for ends in OUTCOMES_BY_VERB.values() for word in ends}
     assert chinese("word-state") == {state.value for state in State if state is not State.NONE}
     assert chinese("word-kind") == {kind.value for kind in Kind}
     assert chinese("word-decision") == set(KINDS)
     assert chinese("word-choice") == set(CHOICES)
-    assert chinese("guarantees") == {*ANY_GUARANTEE, *BUILT_IN}
-    assert chinese("breaches") == set(NEVER)
-    assert chinese("behaviours") == set(DECEITS)
+    assert chinese("guarantees") == {*GUARANTEE_DESCRIPTIONS, *BUILT_IN_GUARANTEES}
+    assert chinese("breaches") == set(GUARANTEE_BY_BREACH)
+    assert chinese("behaviours") == set(BYZANTINE_BEHAVIOURS)
     for model in MODELS:
-        assert model_promise(model, 7).stored().is_in("zh")
+        assert describe_fault_tolerance(model, 7).stored().is_in("zh")
         assert f"caution-{model}" in chinese("models")
 
 
 def test_a_word_without_a_translation_stays_as_it_is():
-    assert [word("zh", "state", code) for code in ("", "unheard-of", "registered")] == ["", "unheard-of", "已注册"]
+    assert [translate_word("zh", "state", code) for code in ("", "unheard-of", "registered")] == [
+        "",
+        "unheard-of",
+        "已注册",
+    ]
 
 
 def test_every_language_names_the_bound_that_the_author_gave_for_agreement():
     one = replace(load("healthy").expect[0], kind="always", check=Always(AGREE_AFTER_FAULTS), within_us=17_000_000)
     for language in LANGUAGES:
-        assert re.findall(r"\d+", requirement(one, Names(language=language))) == ["17"]
+        assert re.findall(r"\d+", describe_requirement(one, DisplayNames(language=language))) == ["17"]
 
 
 def test_both_languages_show_the_same_digits():
@@ -127,18 +137,20 @@ def test_both_languages_show_the_same_digits():
 
 
 @pytest.mark.sampled(16)
-@pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios()])
+@pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios()])
 def test_every_shipped_scenario_is_told_in_chinese(name):
     scenario = load(name)
-    names = names_of(scenario, "zh")
-    told = [requirement(one, names) for one in scenario.expect]
-    told += [step_caption(step.verb, step.act, names) for step in scenario.steps]
-    told += [fault_caption(fault, names) for fault in scenario.faults]
+    names = build_display_names(scenario, "zh")
+    told = [describe_requirement(one, names) for one in scenario.expect]
+    told += [format_step_caption(step.verb, step.act, names) for step in scenario.steps]
+    told += [format_fault_caption(fault, names) for fault in scenario.faults]
     for sentence in told:
         # What stands in quotes are names and words of the scenario's writer.
         assert not LATIN_SENTENCE.search(re.sub("“[^”]*”", "", sentence)), sentence
     for step in scenario.steps:
-        assert step_caption(step.verb, step.act, names_of(scenario)) != step_caption(step.verb, step.act, names)
+        assert format_step_caption(step.verb, step.act, build_display_names(scenario)) != format_step_caption(
+            step.verb, step.act, names
+        )
 
 
 @pytest.mark.slow
@@ -205,7 +217,7 @@ def test_a_third_language_is_one_file_and_its_gaps_are_english(tmp_path):
         "9 sec.",
         "contrôles)",
         "Le registre commun.",
-        section("en", "page")["simulated"],
+        load_section("en", "page")["simulated"],
     )
     assert [text for text in expected if text not in page] == []
 

@@ -9,7 +9,7 @@ from wording import wording
 from ipchain.errors import InvariantViolation
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
+from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
 from ipchain.sentences.sentence import Count, Section
 
 answer, language = Section("answer"), Section("language")
@@ -52,6 +52,6 @@ def test_a_missing_fact_is_a_bug():
 
 
 def test_a_section_without_facts_is_a_mapping():
-    assert OF_REGISTERS["too-late"] != OF_VOTES["too-late"]
-    assert OF_REGISTERS.get("no-vote") is None
-    assert "no-vote" in OF_VOTES
+    assert REGISTER_REASONS["too-late"] != VOTE_REASONS["too-late"]
+    assert REGISTER_REASONS.get("no-vote") is None
+    assert "no-vote" in VOTE_REASONS

@@ -8,22 +8,22 @@ import pytest
 import yaml
 
 import ipchain
-from ipchain.scenario.describing.error_pages import error_pages
-from ipchain.scenario.files import find, shipped_needs, shipped_scenarios
-from ipchain.sentences.catalogue import section
-from ipchain.sentences.translation import VALUE, translated, translated_message, translations
+from ipchain.scenario.describing.error_pages import load_error_pages
+from ipchain.scenario.files import find_scenario, list_shipped_needs, list_shipped_scenarios
+from ipchain.sentences.catalogue import load_section
+from ipchain.sentences.translation import VALUE_PLACEHOLDER, load_translations, translate_message, translate_text
 from ipchain.workbench.calls import Workbench
-from ipchain.workbench.description import describe
+from ipchain.workbench.description import describe_format
 
 PACKAGE = Path(ipchain.__file__).parent
-CHINESE = translations("zh")
+CHINESE = load_translations("zh")
 HAN = re.compile("[\u4e00-\u9fff]")
 LATIN_SENTENCE = re.compile(r"[A-Za-z]+,? [a-z]+,? [a-z]+")
 SHIPPED = {
     name: yaml.load(file.read_bytes(), yaml.CBaseLoader)
-    for name, file in (*shipped_scenarios(with_large=True), *shipped_needs())
+    for name, file in (*list_shipped_scenarios(with_large=True), *list_shipped_needs())
 }
-CABLE_CUT = find("cable-cut").raw.decode()
+CABLE_CUT = find_scenario("cable-cut").raw.decode()
 
 
 def values(tree, *keys):
@@ -55,8 +55,8 @@ def test_every_text_of_a_shipped_file_has_its_chinese():
 
 
 def test_every_meaning_in_the_workbench_and_every_error_code_has_its_chinese():
-    assert [one["en"] for one in values(describe(), "meaning") if "zh" not in one] == []
-    assert [code for code, page in error_pages().items() if code[0] == "E" and page.title not in CHINESE] == []
+    assert [one["en"] for one in values(describe_format(), "meaning") if "zh" not in one] == []
+    assert [code for code, page in load_error_pages().items() if code[0] == "E" and page.title not in CHINESE] == []
 
 
 def test_the_lines_are_pairs_whose_chinese_takes_only_values_of_its_english():
@@ -64,23 +64,23 @@ def test_the_lines_are_pairs_whose_chinese_takes_only_values_of_its_english():
     assert len([line for line in lines if line and line[0] != "#"]) == 2 * len(CHINESE)
     for english, chinese in CHINESE.items():
         assert not HAN.search(english), english
-        assert HAN.search(chinese.format(*[""] * english.count(VALUE))), english
+        assert HAN.search(chinese.format(*[""] * english.count(VALUE_PLACEHOLDER))), english
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios() if "compare" not in SHIPPED[name]])
+@pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios() if "compare" not in SHIPPED[name]])
 def test_the_chinese_page_of_a_shipped_scenario_has_no_english_sentence(name):
     page = ipchain.run(name).report("zh").html
     assert english_sentences(page, texts(SHIPPED[name], "words")) == []
-    assert section("zh", "page")["translation"] in page
+    assert load_section("zh", "page")["translation"] in page
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["three-offices", "second-ledger"])
 def test_the_chinese_sheet_of_advice_and_of_a_comparison_has_no_english_sentence(name):
-    page = Workbench().page("zh", name, find(name).raw.decode(), {}, seeds=1)
+    page = Workbench().page("zh", name, find_scenario(name).raw.decode(), {}, seeds=1)
     assert english_sentences(page) == []
-    assert section("zh", "page")["translation"] in page
+    assert load_section("zh", "page")["translation"] in page
 
 
 @pytest.mark.slow
@@ -131,13 +131,13 @@ def test_a_message_at_a_slot_is_chinese_and_names_the_cause(right, wrong, named)
 def test_a_message_without_chinese_gives_way_to_that_of_its_code_and_is_quoted_beside_the_text():
     problem = Workbench().check("mine", CABLE_CUT.replace("seed: 42", "seed: &a 42"), {}).problems[0]
 
-    assert problem.message.zh == CHINESE[error_pages()["E105"].title] + "。"
+    assert problem.message.zh == CHINESE[load_error_pages()["E105"].title] + "。"
     assert problem.in_text.zh.startswith(problem.message.zh)
     assert problem.message.en[1:-1] in problem.in_text.zh
 
 
 def test_a_value_in_quotes_stays_and_an_untranslated_phrase_spoils_the_message():
-    assert "'the owner'" in translated_message("there is no party 'the owner'", "zh")
-    assert "'{0}'" in translated_message("there is no party '{0}'", "zh")
-    assert translated_message("something quite new is no member", "zh") is None
-    assert translated_message("anything", "en") == translated("anything", "zh") == "anything"
+    assert "'the owner'" in translate_message("there is no party 'the owner'", "zh")
+    assert "'{0}'" in translate_message("there is no party '{0}'", "zh")
+    assert translate_message("something quite new is no member", "zh") is None
+    assert translate_message("anything", "en") == translate_text("anything", "zh") == "anything"

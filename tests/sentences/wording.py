@@ -5,7 +5,7 @@ Give each fact as it should be printed: `wording("observed.too-early", end="2 mi
 
 import re
 
-from ipchain.sentences.catalogue import template
+from ipchain.sentences.catalogue import get_template
 from ipchain.sentences.sentence import PLACEHOLDER
 
 
@@ -24,7 +24,7 @@ def pattern(key, language="en", /, **facts):
 
 
 def _template(key, language, facts):
-    text = template(language, *key.split(".", 1))
+    text = get_template(language, *key.split(".", 1))
     assert set(facts) <= {name for name, _ in PLACEHOLDER.findall(text)}, (text, facts)
     return text
 

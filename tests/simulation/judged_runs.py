@@ -2,7 +2,7 @@
 
 from worlds import world
 
-from ipchain.checkers.judge import checkers_for, watcher
+from ipchain.checkers.judge import build_checkers, build_listeners
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.simulation.world import SimulatedWorld
@@ -14,8 +14,8 @@ def judged(model, *faults, seconds=150, seed=1):
     checkers = []
 
     def watchers(verifier):
-        checkers.extend(checkers_for(made.scenario, verifier))
-        return (watcher(tuple(checkers)),)
+        checkers.extend(build_checkers(made.scenario, verifier))
+        return (build_listeners(tuple(checkers)),)
 
     played = SimulatedWorld(made.scenario, watchers=watchers)
     played.run()

@@ -5,7 +5,7 @@ from worlds import events, fault, world
 
 from ipchain.names import SECOND
 from ipchain.scenario.sections.faults import Broker
-from ipchain.scenario_driver.link_faults import WAIT_AT_SLOW_BROKER_US
+from ipchain.scenario_driver.link_faults import SLOW_BROKER_DELAY_US
 from ipchain.trace import NEVER
 
 
@@ -49,4 +49,4 @@ def test_at_a_slow_broker_every_message_waits():
     waits = [min(event.arrivals) - now for now, event in events(played, "Sent") if 10 * SECOND <= now < 20 * SECOND]
 
     assert waits
-    assert min(waits) >= WAIT_AT_SLOW_BROKER_US
+    assert min(waits) >= SLOW_BROKER_DELAY_US

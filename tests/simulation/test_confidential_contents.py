@@ -3,10 +3,10 @@
 import pytest
 
 from ipchain.experiment.runner import run
-from ipchain.identity.confidential import IdealCiphers, stand_in
+from ipchain.identity.confidential import IdealCiphers, make_placeholder_text
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
-from ipchain.scenario.describing.writer import without_secrets
+from ipchain.report.page.render import render_run_page
+from ipchain.scenario.describing.writer import redact_secrets
 from ipchain.scenario.loader import load
 from ipchain.trace import ContentsTried, StepDecided
 
@@ -26,9 +26,12 @@ def test_no_event_and_no_record_has_the_text(played):
 
 
 def test_a_run_with_other_texts_of_that_length_leaves_the_same_trace(played):
-    other = without_secrets(played.scenario)
+    other = redact_secrets(played.scenario)
 
-    assert [step.confidential.text for step in other.steps if step.confidential] == [stand_in(1), stand_in(1)]
+    assert [step.confidential.text for step in other.steps if step.confidential] == [
+        make_placeholder_text(1),
+        make_placeholder_text(1),
+    ]
     assert run(other).digest == played.digest
 
 
@@ -54,7 +57,7 @@ def test_the_page_says_who_confirmed_the_text_and_why_another_office_had_nothing
         "en": "The office is not among those that may read the text.",
         "zh": "该局不在可以阅读该文本的各局之列。",
     }.items():
-        told = page(dossier, language).decode()
+        told = render_run_page(dossier, language).decode()
         assert sentence in told
         assert "Royalty" not in told
     (shown,) = [step for step in dossier.story.steps if step.by_office]

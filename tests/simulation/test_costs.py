@@ -15,14 +15,14 @@ from ipchain.experiment.runner import run
 from ipchain.identity import keys
 from ipchain.node.wire.kinds import KINDS
 from ipchain.problems import ScenarioError
-from ipchain.report.costs import cost_remarks
+from ipchain.report.costs import describe_costs
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import page
+from ipchain.report.page.render import render_run_page
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import CodeAccess
-from ipchain.scenario.loader import cells_of, load, parse
+from ipchain.scenario.loader import load, load_all_cells, parse
 from ipchain.scenario.sections.costs import MESSAGE_KINDS, ClientLine, Costs
-from ipchain.search.fuzz.schedule import drawn
+from ipchain.search.fuzz.schedule import draw_schedule
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import BlockCommitted, EntryExecuted, Replied, Requested, Sent, Worked
 
@@ -148,11 +148,11 @@ def test_a_crash_ends_the_work_and_a_busy_office_is_slower():
 @pytest.mark.parametrize(("model", "seed"), [("raft", 1), ("pbft", 2)])
 def test_the_guarantees_hold_under_drawn_faults_and_the_page_states_the_costs(model, seed):
     costs = Costs({"send": 40_000_000, "verify": 200_000_000})
-    result = run(replace(drawn(model, seed, draw=1), costs=costs, clients=ClientLine(3_000, 10**7, 500, 500)))
+    result = run(replace(draw_schedule(model, seed, draw=1), costs=costs, clients=ClientLine(3_000, 10**7, 500, 500)))
 
     assert all(one.finding is not Finding.DOES_NOT_HOLD for one in result.verdicts)
     for language in ("en", "zh"):
-        assert b"send: 40 us, verify: 200 us" in page(collect_run_data(result), language, "researcher")
+        assert b"send: 40 us, verify: 200 us" in render_run_page(collect_run_data(result), language, "researcher")
 
 
 def test_a_live_run_plays_the_clients_and_says_that_it_leaves_the_costs_out():
@@ -160,7 +160,7 @@ def test_a_live_run_plays_the_clients_and_says_that_it_leaves_the_costs_out():
 
     assert 40_000 <= measured(result, "time_to_reply").stats["min"] < 10_000_000
     assert measured(result, "busy_share").samples == 0
-    assert any("not played" in remark for remark in cost_remarks(result))
+    assert any("not played" in remark for remark in describe_costs(result))
 
 
 def test_the_kinds_of_message_are_those_on_the_wire():
@@ -229,8 +229,8 @@ def test_a_file_of_costs_yields_to_the_scenario_and_travels_in_an_archive(tmp_pa
 def test_the_example_of_the_manual_gives_every_model_the_same_load_and_the_lone_server_is_fastest():
     (text,) = re.findall(r"```yaml\n(ipchain: 1\n.*?)```", (DOCS / "costs.md").read_text(encoding="utf-8"), re.DOTALL)
     example = ipchain.load(text).value
-    cells = cells_of(example)
-    assert [one.offices for one in cells_of(parse(dump_resolved_yaml(example), "again")[0])] == [
+    cells = load_all_cells(example)
+    assert [one.offices for one in load_all_cells(parse(dump_resolved_yaml(example), "again")[0])] == [
         one.offices for one in cells
     ]
     lone, raft, pbft = results = [run(cell) for cell in cells]

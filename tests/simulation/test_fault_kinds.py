@@ -9,7 +9,7 @@ from worlds import events, fault
 from ipchain.checkers.verdict import Finding
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.sections.faults import Busy, Clog, Crash, MessageFault, Partition, Skew, Slow, TargetRole
-from ipchain.scenario_driver.partitions import cut_links
+from ipchain.scenario_driver.partitions import list_cut_links
 
 WHO = ("X02",)
 LEADER = TargetRole("leader")
@@ -84,7 +84,7 @@ OFFICES = ("A", "B", "C", "D", "E")
     ],
 )
 def test_which_lines_a_partition_cuts(what, targets, cut, whole):
-    pairs = {"".join(pair) for pair in cut_links(what, targets, OFFICES)}
+    pairs = {"".join(pair) for pair in list_cut_links(what, targets, OFFICES)}
 
     assert set(cut.split()) <= pairs
     assert not set(whole.split()) & pairs

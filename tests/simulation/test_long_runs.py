@@ -11,8 +11,8 @@ import ipchain
 from ipchain.checkers import first_shown
 from ipchain.experiment import spill_file
 from ipchain.experiment.runner import run
-from ipchain.metrics.table import measure
-from ipchain.metrics.warm_up import settling_of
+from ipchain.metrics.table import measure_run
+from ipchain.metrics.warm_up import find_settling
 from ipchain.office import office
 from ipchain.office.config import SharedExecution
 from ipchain.report.data import messages
@@ -48,8 +48,8 @@ def file(tmp_path):
 
 
 def pack_early(monkeypatch):
-    monkeypatch.setattr(journal, "NEVER_PACKED", 50)
-    monkeypatch.setattr(journal, "PACKED_TOGETHER", 50)
+    monkeypatch.setattr(journal, "PACK_AFTER_MESSAGES", 50)
+    monkeypatch.setattr(journal, "MESSAGES_PER_PACK", 50)
     monkeypatch.setattr(spill_file, "IN_MEMORY_BYTES", 2_000)
 
 
@@ -62,19 +62,19 @@ def files_in(folder):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("all_packed", [500, journal.ALL_PACKED])
+@pytest.mark.parametrize("all_packed", [500, journal.PACK_FIRST_AFTER_MESSAGES])
 def test_a_packed_run_leaves_the_same_files(file, tmp_path, monkeypatch, all_packed):
     file.write_text(QUIET + FAULTS)
-    monkeypatch.setattr(messages, "MOST", 200)
+    monkeypatch.setattr(messages, "MAX_EVENTS", 200)
     with monkeypatch.context() as patch:
-        patch.setattr(messages, "_near", lambda *_: slice(0, None))
+        patch.setattr(messages, "_slice_traffic_around", lambda *_: slice(0, None))
         plain = ipchain.run(file)
         plain.save(tmp_path / "plain")
     records = list(plain.trace)
     pack_early(monkeypatch)
-    monkeypatch.setattr(journal, "ALL_PACKED", all_packed)
+    monkeypatch.setattr(journal, "PACK_FIRST_AFTER_MESSAGES", all_packed)
     monkeypatch.setattr(office, "EVICT_EVERY", 1)
-    monkeypatch.setattr(first_shown, "NEWEST", 1)
+    monkeypatch.setattr(first_shown, "MAX_UNPACKED_RECORDS", 1)
     packed = ipchain.run(file)
     packed.save(tmp_path / "packed")
 
@@ -116,7 +116,7 @@ def test_only_recent_executions_are_shared_whoever_is_behind_or_restarts(file, m
 
 def test_run_and_report_unpack_only_the_messages_that_the_page_shows(file, tmp_path, monkeypatch):
     pack_early(monkeypatch)
-    monkeypatch.setattr(messages, "MOST", 100)
+    monkeypatch.setattr(messages, "MAX_EVENTS", 100)
     unpacked, unpack = [], PackedMessages.unpack
     monkeypatch.setattr(PackedMessages, "unpack", lambda part: unpacked.append(part) or unpack(part))
 
@@ -139,9 +139,9 @@ def test_messages_stay_in_memory_when_there_is_no_room_for_the_temporary_file(fi
 
 @pytest.mark.slow
 def test_packed_messages_take_less_than_two_bytes_of_memory_each(monkeypatch):
-    monkeypatch.setattr(journal, "NEVER_PACKED", 1)
+    monkeypatch.setattr(journal, "PACK_AFTER_MESSAGES", 1)
     monkeypatch.setattr(spill_file, "IN_MEMORY_BYTES", 0)
-    trace, count = Trace(), 1 + 10 * journal.PACKED_TOGETHER
+    trace, count = Trace(), 1 + 10 * journal.MESSAGES_PER_PACK
     trace.store = spill_file.SpillFile().store
     tracemalloc.start()
     for now in range(count):
@@ -157,8 +157,8 @@ def test_the_metrics_of_ten_quiet_days_take_less_than_a_byte_per_simulated_secon
     file.write_text(QUIET.replace("100 s", "240 h").replace("raft", "hub").replace("2 / min", "1 / day"))
     result = run(load(file, allow_large=True), measured=False)
     tracemalloc.start()
-    figures = {one.name: one for one in measure(result.scenario, result.trace)}
-    settling_of(result.scenario, result.trace)
+    figures = {one.name: one for one in measure_run(result.scenario, result.trace)}
+    find_settling(result.scenario, result.trace)
     _, peak = tracemalloc.get_traced_memory()
     tracemalloc.stop()
 

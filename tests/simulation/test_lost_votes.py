@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.consensus.lost_votes import lost_votes
+from ipchain.checkers.consensus.lost_votes import find_lost_votes
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft import replication
 from ipchain.experiment.runner import run
-from ipchain.experiment.transports import check_plays_live
+from ipchain.experiment.transports import check_can_run_live
 from ipchain.names import SECOND
 from ipchain.problems import ScenarioError
 from ipchain.scenario.loader import load
@@ -54,7 +54,9 @@ def test_an_office_with_a_damaged_record_catches_up_in_an_idle_network(changed, 
     result = run(changed(MENDED, ("raft", model), ("KR]", "KR, AU]"), ("5 min", "130 s"), seed))
 
     assert [event.may_vote for _, event in result.trace.compact if type(event) is StoreOpened] == [False]
-    assert [one.lacks for one in lost_votes(result.trace.compact)] == (["records"] if model == "tendermint" else [])
+    assert [one.lacks for one in find_lost_votes(result.trace.compact)] == (
+        ["records"] if model == "tendermint" else []
+    )
     assert result.ok
 
 
@@ -79,7 +81,7 @@ def test_a_leader_that_leaves_a_repaired_office_behind_fails_every_check_of_agre
     result = run(scenario)
 
     assert set(failed(result)) == {"entry", "same-ledger-again", "em-knows", "registers-agree-after-faults"}
-    assert lost_votes(result.trace.compact) == ()
+    assert find_lost_votes(result.trace.compact) == ()
 
 
 def test_terminal_page_and_summary_name_the_offices_without_a_vote(tmp_path, monkeypatch, capsys):
@@ -114,7 +116,7 @@ def test_the_terminal_says_since_when_a_readmitted_office_has_no_vote(tmp_path, 
 @pytest.mark.slow
 def test_a_readmitted_office_lacks_only_a_store_and_files_once_it_has_one(changed):
     shorter = ("6 min", "301 s"), ("12 / min", "2 / min")
-    (lost,) = lost_votes(run(changed(READMITTED, *shorter)).trace.compact)
+    (lost,) = find_lost_votes(run(changed(READMITTED, *shorter)).trace.compact)
     assert (lost.office, lost.since_us, lost.until_us, lost.lacks) == ("JP", 70 * SECOND, None, "store")
 
     assert run(changed(READMITTED, *shorter, new_stores("JP", at_s=180))).ok
@@ -135,7 +137,7 @@ def test_an_office_with_a_new_store_files_and_completes_a_quorum(changed, model)
     assert {event.owner for event in events if type(event) is KeyChanged} == {"AU"}
     stopped = {event.office for event in events if type(event) is OfficeStopped}
     assert ("EM" in stopped) == (model in {"raft", "hub"})
-    assert [(one.office, one.until_us is None) for one in lost_votes(result.trace.compact)] == [("AU", False)]
+    assert [(one.office, one.until_us is None) for one in find_lost_votes(result.trace.compact)] == [("AU", False)]
 
 
 @pytest.mark.slow
@@ -150,6 +152,6 @@ def test_new_stores_restore_a_lost_quorum(changed, model):
 
 def test_a_live_run_refuses_the_step(changed):
     with pytest.raises(ScenarioError) as refusal:
-        check_plays_live(changed(FORGOTTEN, new_stores("AU", at_s=70)), has_bytes=True)
+        check_can_run_live(changed(FORGOTTEN, new_stores("AU", at_s=70)), has_bytes=True)
 
     assert [problem.code for problem in refusal.value.problems] == ["E607", "E607"]  # the disk fault and the step

@@ -7,7 +7,7 @@ import pytest
 import ipchain
 from ipchain.experiment.runner import run
 from ipchain.names import SECOND
-from ipchain.scenario.loader import cell_of, load, text_of
+from ipchain.scenario.loader import load, load_cell, to_scenario_text
 from ipchain.trace import BlockCommitted
 
 
@@ -15,7 +15,7 @@ def block_times_s(variant, stopped):
     """The times between the blocks while these offices are down, from 12 s on."""
     faults = f"[{{at: 12 s, for: 68 s, crash: [{', '.join(stopped)}]}}]" if stopped else "[]"
     changed = ipchain.load("platforms").set("faults", faults)
-    result = run(cell_of(text_of(changed.value), (("consensus", variant),)))
+    result = run(load_cell(to_scenario_text(changed.value), (("consensus", variant),)))
     times = [now for now, one in result.trace if type(one) is BlockCommitted and one.office == "US" and one.entries]
     return [(later - earlier) / SECOND for earlier, later in pairwise(times)]
 

@@ -15,7 +15,7 @@ from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
-from ipchain.experiment.generated_scenarios import generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 from ipchain.names import MILLISECOND, SECOND, PartyId, RightId
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.sections.steps import Register, Step
@@ -57,10 +57,10 @@ def one_decision(model, members, **changes):
     settings = SETTINGS[model](block_interval_us=0, block_size=1, first_leader=LEADER, **changes)
     act = Register(RightId("mark"), Kind.TRADE_MARK, LEADER, PartyId("owner"))
     world = SimulatedWorld(
-        generated_scenario(
+        generate_scenario(
             settings,
-            office_codes(members),
-            uniform_network(DELAY),
+            generate_office_codes(members),
+            build_uniform_network(DELAY),
             seed=1,
             duration_us=20 * SECOND,
             steps=(Step("file", "register", act, DUE, None, "final", "", "", 0),),

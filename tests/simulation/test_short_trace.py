@@ -10,12 +10,12 @@ from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.judge import show_events
 from ipchain.checkers.ledger.ledgers import NothingLost
 from ipchain.experiment.runner import run
-from ipchain.metrics.replicas import divergence, staleness
+from ipchain.metrics.replicas import measure_divergence, measure_staleness
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.report.run_folder import read_run
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import EntriesRepeated, EntryExecuted, Sent
-from ipchain.trace.copies import in_full
+from ipchain.trace.copies import expand_copies
 
 TEXT = """
 ipchain: 1
@@ -43,10 +43,10 @@ def short():
 def test_a_short_trace_gives_the_events_verdicts_and_figures_of_the_full_one(short):
     full, offices = run(replace(SHORT, trace="full")), [one.code for one in SHORT.offices]
     assert 2 * len(short.trace.only(EntryExecuted)) < len(full.trace.only(EntryExecuted))
-    assert list(in_full(short.trace)) == list(full.trace)
+    assert list(expand_copies(short.trace)) == list(full.trace)
     assert (short.verdicts, short.measurements) == (full.verdicts, full.measurements)
-    assert staleness(short.trace, offices) == staleness(full.trace, offices)
-    assert divergence(short.trace, offices, 1_000) == divergence(full.trace, offices, 1_000)
+    assert measure_staleness(short.trace, offices) == measure_staleness(full.trace, offices)
+    assert measure_divergence(short.trace, offices, 1_000) == measure_divergence(full.trace, offices, 1_000)
 
 
 @pytest.mark.slow

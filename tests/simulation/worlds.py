@@ -4,7 +4,12 @@ from fractions import Fraction
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.sections.faults import Fault
 from ipchain.simulation.world import SimulatedWorld
@@ -15,14 +20,14 @@ SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}
 def world(
     model="raft", members=5, *, seconds=60, rate=1, faults=(), disk_us=2_000, delay_ms=50, seed=1, settings=None, **how
 ):
-    offices = office_codes(members)
-    scenario = generated_scenario(
+    offices = generate_office_codes(members)
+    scenario = generate_scenario(
         settings or SETTINGS[model],
         offices,
-        uniform_network(delay_ms * MILLISECOND, jitter_us=delay_ms * MILLISECOND // 10, disk_us=disk_us),
+        build_uniform_network(delay_ms * MILLISECOND, jitter_us=delay_ms * MILLISECOND // 10, disk_us=disk_us),
         seed=seed,
         duration_us=seconds * SECOND,
-        load=(filings(Fraction(rate), offices, 0, (seconds - 20) * SECOND),),
+        load=(build_filing_load(Fraction(rate), offices, 0, (seconds - 20) * SECOND),),
         faults=faults,
     )
     return SimulatedWorld(scenario, **how)

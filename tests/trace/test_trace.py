@@ -27,7 +27,7 @@ from ipchain.trace import (
     Sent,
     Trace,
 )
-from ipchain.trace.journal import one_by_one, show_in_turn
+from ipchain.trace.journal import build_dispatching_reader, feed_readers
 
 EM, RU = OfficeId("EM"), OfficeId("RU")
 STARTED = RunStarted("healthy", 42, "raft", (EM, RU))
@@ -219,12 +219,12 @@ def test_readers_get_their_kinds_in_order_across_parts():
     records = [(now, RunEnded("completed") if now % 3 else FaultEnded("cut")) for now in range(5_000)]
     both, faults = [], []
     readers = [
-        one_by_one(dict.fromkeys((RunEnded, FaultEnded), lambda *record: both.append(record))),
+        build_dispatching_reader(dict.fromkeys((RunEnded, FaultEnded), lambda *record: both.append(record))),
         ((FaultEnded,), faults.extend),
-        one_by_one({}),
+        build_dispatching_reader({}),
     ]
 
-    show_in_turn(iter(records), readers)
+    feed_readers(iter(records), readers)
 
     assert both == records
     assert faults == records[::3]

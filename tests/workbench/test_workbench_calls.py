@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.scenario.files import find
-from ipchain.sentences.catalogue import LANGUAGES, section
+from ipchain.scenario.files import find_scenario
+from ipchain.sentences.catalogue import LANGUAGES, load_section
 from ipchain.workbench.calls import Workbench
-from ipchain.workbench.description import describe
+from ipchain.workbench.description import describe_format
 
 PAGE = Path(ipchain.__file__).parents[1] / "workbench"
 SMALL = """\
@@ -92,7 +92,7 @@ def test_a_missing_key_is_named_by_its_label_and_its_yaml_is_kept_for_the_text()
 
 
 def test_needs_are_checked_without_a_trial():
-    text, workbench = find("six-offices").raw.decode(), Workbench(lambda *_: pytest.fail("a trial was played"))
+    text, workbench = find_scenario("six-offices").raw.decode(), Workbench(lambda *_: pytest.fail("a trial was played"))
 
     assert call(workbench, "check", text=text)["problems"] == []
     assert call(workbench, "check", text=text.replace("down: 1", "down: 6"))["problems"][0]["code"] == "E611"
@@ -109,12 +109,12 @@ def keys_of(shape):
 
 
 def test_every_sentence_is_of_a_word_of_the_format_and_its_slots_are_keys_of_that_word():
-    described = describe()
+    described = describe_format()
     words = {word["key"]: word for key in described["scenario"] for word in key["shape"].get("of", {}).get("words", ())}
     words |= {key["key"]: key for key in described["needs"]}
     settings = {key["key"]: key for key in described["scenario"]}
     kinds = {word["key"]: word for form in settings["ask"]["shape"]["forms"] for word in form.get("words", ())}
-    for name, english in section("en", "workbench-sentences").items():
+    for name, english in load_section("en", "workbench-sentences").items():
         word, _, variant = name.partition(".")
         slots = sorted(re.findall(r"\{(.*?)\}", english))
         named = {key for slot in slots for key in slot.split("|")}
@@ -130,13 +130,13 @@ def test_every_sentence_is_of_a_word_of_the_format_and_its_slots_are_keys_of_tha
         else:
             keys, named = keys_of(words[word]["shape"]), {variant, *named}
         assert named <= {"", *keys}, name
-        assert sorted(re.findall(r"\{(.*?)\}", section("zh", "workbench-sentences")[name])) == slots, name
+        assert sorted(re.findall(r"\{(.*?)\}", load_section("zh", "workbench-sentences")[name])) == slots, name
 
 
 def test_every_sentence_that_the_page_names_exists():
     source = "".join(path.read_text(encoding="utf-8") for path in (PAGE / "src").glob("*.ts*"))
 
-    assert set(re.findall(r'\bsay\("([\w-]+)"', source)) - set(describe()["words"]["en"]["page"]) == set()
+    assert set(re.findall(r'\bsay\("([\w-]+)"', source)) - set(describe_format()["words"]["en"]["page"]) == set()
 
 
 def test_the_lock_files_pin_every_file_by_its_hash_and_name_no_download_address():

@@ -9,11 +9,11 @@ from string import Template
 import pytest
 
 import ipchain
-from ipchain.scenario.data.offices import known_codes
-from ipchain.scenario.files import shipped_needs, shipped_scenarios
-from ipchain.sentences.catalogue import LANGUAGES, section
+from ipchain.scenario.data.offices import list_offices_with_file
+from ipchain.scenario.files import list_shipped_needs, list_shipped_scenarios
+from ipchain.sentences.catalogue import LANGUAGES, load_section
 from ipchain.workbench.calls import Workbench
-from ipchain.workbench.description import describe
+from ipchain.workbench.description import describe_format
 
 FRONT = runpy.run_path(str(Path(ipchain.__file__).parents[1] / "workbench" / "front.py"))
 STARTERS = FRONT["starters"]()
@@ -35,16 +35,16 @@ def answer(text):
 @pytest.mark.slow
 def test_each_kind_of_question_has_a_story_and_a_sentence_with_its_blanks():
     kinds = {ipchain.load_text(filled(key, "DE"), "mine").value.ask[0].kind for key in STARTERS}
-    asked = next(key["shape"] for key in describe()["scenario"] if key["key"] == "ask")
+    asked = next(key["shape"] for key in describe_format()["scenario"] if key["key"] == "ask")
 
     assert kinds == {word["key"] for word in next(form for form in asked["forms"] if form["is"] == "choice")["words"]}
     for language in LANGUAGES:
         for key, text in STARTERS.items():
-            blanks = set(re.findall(r"\[(\w+)\]", section(language, "workbench-front")[f"start-{key}"]))
+            blanks = set(re.findall(r"\[(\w+)\]", load_section(language, "workbench-front")[f"start-{key}"]))
             assert "office" in blanks, key
             assert bool(blanks & {"mark", "patent"}) == ("$name" in text), key
             assert "day" not in blanks or "as_of" in text, key
-            title = section(language, "workbench-front").get(f"started-{key}")
+            title = load_section(language, "workbench-front").get(f"started-{key}")
             assert (set(re.findall(r"\[(\w+)\]", title)) if title else blanks) == blanks - {"day"}, key
 
 
@@ -54,7 +54,7 @@ def test_each_kind_of_question_has_a_story_and_a_sentence_with_its_blanks():
 def test_a_story_answers_its_question_and_says_where_the_law_is_unknown(key, office):
     found = answer(filled(key, office))
     asked = found.questions[0]
-    is_known = office in known_codes() or key in WHATEVER_THE_LAW
+    is_known = office in list_offices_with_file() or key in WHATEVER_THE_LAW
 
     assert (found.register == "whole") == (key != "noticed")
     assert asked.value is not None
@@ -81,15 +81,15 @@ def test_a_german_mark_ends_after_ten_years():
 
 
 def test_the_offices_say_whose_law_is_on_file_and_none_is_a_former_state():
-    offices = describe()["offices"]
+    offices = describe_format()["offices"]
 
-    assert {code for code, one in offices.items() if one["hasLaw"]} == set(known_codes())
+    assert {code for code, one in offices.items() if one["hasLaw"]} == set(list_offices_with_file())
     assert "germany" in offices["DE"]["knownAs"]
     assert offices.keys() & {"DD", "SU", "YU", "CS"} == set()
 
 
 def test_every_shipped_question_stands_in_a_stream():
-    names = [name for name, _ in (*shipped_scenarios(), *shipped_needs())]
+    names = [name for name, _ in (*list_shipped_scenarios(), *list_shipped_needs())]
     streams = FRONT["streams"](names)
 
     assert len(streams) == len(names)
@@ -115,5 +115,5 @@ def test_advice_names_the_candidate_of_each_run():
     )
 
     names = [json.loads(trial) for _, _, trial in told]
-    assert section("en", "advice")["name-raft"] in [one["en"] for one in names]
+    assert load_section("en", "advice")["name-raft"] in [one["en"] for one in names]
     assert len({one["zh"] for one in names}) > 1

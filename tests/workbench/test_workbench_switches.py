@@ -6,7 +6,7 @@ import pytest
 
 import ipchain
 from ipchain.errors import UsageError
-from ipchain.scenario.files import find
+from ipchain.scenario.files import find_scenario
 from ipchain.workbench.calls import Workbench
 
 PLEDGE = """\
@@ -44,7 +44,7 @@ class Page:
 
 
 def shipped(name):
-    return find(name).raw.decode()
+    return find_scenario(name).raw.decode()
 
 
 @pytest.mark.slow

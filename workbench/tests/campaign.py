@@ -34,7 +34,7 @@ from users import DESK, PHONE, ROOT, SITE, Keyboard, Mouse, chromium, firefox, s
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
-from ipchain.scenario.files import find
+from ipchain.scenario.files import find_scenario
 
 
 @contextmanager
@@ -107,7 +107,7 @@ def menu(every=1):
 
 
 def certificates():
-    text = find("cable-cut").raw.decode().replace("[EM, RU", "[EM, RU, JP")
+    text = find_scenario("cable-cut").raw.decode().replace("[EM, RU", "[EM, RU, JP")
     with opened() as user, TemporaryDirectory() as folder:
         for model in MODELS:
             scenario = ipchain.load_text(text.replace("model: raft", f"model: {model}"), model)

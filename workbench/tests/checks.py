@@ -7,10 +7,10 @@ from users import IS_SETTLED
 
 import ipchain
 from ipchain.answers.replies import reply_to
-from ipchain.answers.short import short_of
+from ipchain.answers.short import shorten_answer
 from ipchain.api.result import reading_of
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.sections.top_level import TOP
 
 TALK_OF_YAML = re.compile(r"YAML|[{}\[\]]|'\w+: |\bkeys? '|\bline \d|\b[a-z]+_[a-z]+\b")
@@ -31,7 +31,7 @@ IS_AS_HINTED = r"""(id) => {
 
 
 def single_scenarios():
-    return [name.rpartition("/")[2] for name, _ in shipped_scenarios() if not ipchain.load(name).compares]
+    return [name.rpartition("/")[2] for name, _ in list_shipped_scenarios() if not ipchain.load(name).compares]
 
 
 def acts_and_faults():
@@ -70,7 +70,7 @@ def differences_from_native(user, name):
     answer = native.answer
     first, *others = answer.questions
     _, run = reading_of(native)
-    headline = filter(None, short_of(reply_to(run, questions_of(run.scenario)[0]).answer))
+    headline = filter(None, shorten_answer(reply_to(run, list_questions(run.scenario)[0]).answer))
     failure = () if answer.register == "whole" else answer.sentences[:1]
     said = (*failure, *headline, *(one.answer for one in others), *first.because)
     # The page sets its own punctuation.

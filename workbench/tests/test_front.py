@@ -7,8 +7,8 @@ from checks import accessibility_findings, is_wider_than_the_screen
 from users import PHONE, SITE, Keyboard, resize
 
 import ipchain
-from ipchain.report.findings.shown import shown
-from ipchain.scenario.files import shipped_scenarios
+from ipchain.report.findings.shown import localize_findings
+from ipchain.scenario.files import list_shipped_scenarios
 
 LISTED = "() => [...document.querySelectorAll('.all a')].map((one) => one.hash.slice(1))"
 OFFERED = "() => [...document.querySelectorAll('[role=option]')].map((one) => one.innerText.split(/\\s*\\n\\s*/))"
@@ -33,12 +33,12 @@ def begin(user, question):
 
 
 def test_every_finding_has_its_figure_and_opens_its_story_and_the_limits_stand_beside_them(page, user):
-    findings = [one for stream in shown("en").streams for one in stream.findings]
+    findings = [one for stream in localize_findings("en").streams for one in stream.findings]
     claims = user.run("() => [...document.querySelectorAll('.finding h3 a')].map((one) => [one.innerText, one.hash])")
 
     assert claims == [[one.claim, f"#{one.opens}"] for one in findings]
     assert page.locator(".finding svg").count() == len(findings)
-    assert user.read(".limits p").splitlines() == list(shown("en").not_shown)
+    assert user.read(".limits p").splitlines() == list(localize_findings("en").not_shown)
     assert {name for one in findings for name in one.scenarios} <= set(user.run(LISTED))
     assert accessibility_findings(page) == []
 
@@ -57,7 +57,7 @@ def test_the_briefing_follows_the_language(page, user):
 def test_a_story_is_found_by_typing_germany(page, user):
     with_dpma = {
         name.rpartition("/")[2]
-        for name, _ in shipped_scenarios()
+        for name, _ in list_shipped_scenarios()
         if "DE" in [office.code for office in ipchain.load(name).value.offices]
     }
 

@@ -20,11 +20,11 @@ from tasks import CABLE_CUT, NEW_STEP, add_step
 from users import ROOT, SITE, Mouse
 
 import ipchain
-from ipchain.node.keys import consortium_of, make_keys
-from ipchain.node.keys.consortium import consortium_text
-from ipchain.scenario.files import find, shipped_needs, shipped_scenarios
+from ipchain.node.keys import build_consortium, make_keys
+from ipchain.node.keys.consortium import format_consortium
+from ipchain.scenario.files import find_scenario, list_shipped_needs, list_shipped_scenarios
 
-SHIPPED = find("cable-cut").raw.decode()
+SHIPPED = find_scenario("cable-cut").raw.decode()
 SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
 ENDLESS = SMALL.replace("20 s", "20 h") + "load: [{register: {kind: trade-mark}, rate: 1 / s}]\n"
 
@@ -53,7 +53,7 @@ def test_every_shipped_question_can_be_read_without_webassembly(browser, address
         user = Mouse(page := context.new_page())
         page.goto(address if is_served else (SITE / "index.html").as_uri())
         user.see(".front")
-        names = [name.rpartition("/")[2] for name, _ in (*shipped_scenarios(), *shipped_needs())]
+        names = [name.rpartition("/")[2] for name, _ in (*list_shipped_scenarios(), *list_shipped_needs())]
         cards = user.run("() => [...document.querySelectorAll('.all a')].map((one) => one.hash)")
         assert sorted(cards) == sorted(f"#{name}" for name in names)
         assert all((SITE / "pages" / f"{name}.{code}.html").is_file() for name in names for code in ("en", "zh"))
@@ -230,7 +230,7 @@ def test_a_workbook_can_be_dropped(user, tmp_path):
 def test_a_consortium_file_can_be_the_keys_of_a_certificate(user, tmp_path):
     scenario = ipchain.load("cable-cut").value
     cards = {one.code: make_keys(tmp_path / one.code, "pacific", one.code, None).keys for one in scenario.offices}
-    (keys := tmp_path / "consortium.yaml").write_text(consortium_text(consortium_of("pacific", scenario, cards)))
+    (keys := tmp_path / "consortium.yaml").write_text(format_consortium(build_consortium("pacific", scenario, cards)))
 
     assert verdict_as_native(user, ROOT / "tests/interop/certificates/sale.certificate.txt", keys) != "unreadable"
 

@@ -26,7 +26,7 @@ class Plot(Figure):
         return picture.getvalue()
 
 
-def panels(count: int, note: str) -> tuple[Plot, list[Axes]]:
+def create_panels(count: int, note: str) -> tuple[Plot, list[Axes]]:
     """Create a figure with `count` panels that share both axes, and the note as its footer."""
     columns = min(count, _MAX_COLUMNS)
     rows = ceil(count / columns)
@@ -44,33 +44,33 @@ def panels(count: int, note: str) -> tuple[Plot, list[Axes]]:
     return figure, all_axes
 
 
-def finish(figure: Plot, x_label: str, y_label: str, legend_title: str = "") -> Plot:
+def add_labels_and_legend(figure: Plot, x_label: str, y_label: str, legend_title: str = "") -> Plot:
     """Label the panels, and add one legend for all."""
     handles_by_label: dict[str, Any] = {}
     for index, axes in enumerate(figure.axes):
-        axes.set_xlabel(literal(x_label))
+        axes.set_xlabel(escape_plot_text(x_label))
         if index % _MAX_COLUMNS == 0:
-            axes.set_ylabel(literal(y_label))
+            axes.set_ylabel(escape_plot_text(y_label))
         handles, labels = axes.get_legend_handles_labels()
         handles_by_label |= zip(labels, handles, strict=True)
     if handles_by_label:
         figure.legend(
             handles_by_label.values(),
             handles_by_label,
-            title=literal(legend_title),
+            title=escape_plot_text(legend_title),
             loc="outside right upper",
             frameon=False,
         )
     return figure
 
 
-def style(index: int, *, is_marked: bool = False) -> dict[str, Any]:
+def choose_series_style(index: int, *, is_marked: bool = False) -> dict[str, Any]:
     """Choose the Matplotlib options of a series. Series differ in more than colour, so that they can be printed."""
     options = {"color": _COLOURS[index % len(_COLOURS)], "linestyle": _DASHES[index % len(_DASHES)]}
     return options | {"marker": _MARKERS[index % len(_MARKERS)]} if is_marked else options
 
 
-def scale(name: str, unit: str, values: Iterable[float]) -> tuple[float, str]:
+def choose_axis_scale(name: str, unit: str, values: Iterable[float]) -> tuple[float, str]:
     """Choose a factor that makes these values easy to read, and return it with the label of their axis."""
     if unit == "us":
         if max(values, default=0) >= 2e6:
@@ -81,6 +81,6 @@ def scale(name: str, unit: str, values: Iterable[float]) -> tuple[float, str]:
     return 1, f"{name} ({unit})" if unit else name
 
 
-def literal(text: str) -> str:
+def escape_plot_text(text: str) -> str:
     """Escape control characters, and the dollar signs that Matplotlib would take for a formula."""
     return escape_controls(text).replace("$", r"\$")

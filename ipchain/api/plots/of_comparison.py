@@ -11,14 +11,21 @@ from typing import Any
 from matplotlib.axes import Axes
 
 from ipchain.api.errors import NoSuchName
-from ipchain.api.plots.figure import Plot, finish, literal, panels, scale, style
+from ipchain.api.plots.figure import (
+    Plot,
+    add_labels_and_legend,
+    choose_axis_scale,
+    choose_series_style,
+    create_panels,
+    escape_plot_text,
+)
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.swept import Settings
 from ipchain.sentences.amounts import format_count
 
 Row = Mapping[str, Any]
-Numbers = Mapping[str, Mapping[str, float]]
+SweptValues = Mapping[str, Mapping[str, float]]
 """For each swept setting, its numeric value in each cell. It orders the points in a plot of two metrics."""
 
 
@@ -26,7 +33,7 @@ def plot_comparison(
     summary: Table,
     runs: Table,
     settings: Settings,
-    swept_values: Numbers,
+    swept_values: SweptValues,
     kind: str,
     x: str | Table,
     line: str,
@@ -45,7 +52,9 @@ def plot_comparison(
     for run in runs:
         if run.get(metric) is not None:
             samples[run["cell"]].append(run[metric])
-    factor, label = scale(metric, first_row["unit"], (value for values in samples.values() for value in values))
+    factor, label = choose_axis_scale(
+        metric, first_row["unit"], (value for values in samples.values() for value in values)
+    )
 
     if kind != "lines" and x != "":
         raise UsageError("a distribution has the figure along x; choose only its 'line'")
@@ -55,17 +64,17 @@ def plot_comparison(
     x_factor, x_label = 1.0, x
     if first_x_row := next(iter(x_rows.values()), None):
         x_estimates = (row["estimate"] or 0 for row in x_rows.values())
-        x_factor, x_label = scale(first_x_row["figure"], first_x_row["unit"], x_estimates)
+        x_factor, x_label = choose_axis_scale(first_x_row["figure"], first_x_row["unit"], x_estimates)
 
     series_by_panel = _group_cells(rows, settings, x, line)
     line_values = list(dict.fromkeys(settings[line].values())) if line else [""]
     failed_cells = {str(run["cell"]) for run in runs if run["verdict"] == "does-not-hold"}
-    figure, all_axes = panels(len(series_by_panel), _format_footer(list(rows.values()), runs, kind))
+    figure, all_axes = create_panels(len(series_by_panel), _format_footer(list(rows.values()), runs, kind))
     for axes, (title, series) in zip(all_axes, series_by_panel.items(), strict=True):
         axes.set_title(title, fontsize="medium")
         for line_value, cells in series.items():
-            options = style(line_values.index(line_value), is_marked=kind == "lines")
-            options["label"] = literal(line_value)
+            options = choose_series_style(line_values.index(line_value), is_marked=kind == "lines")
+            options["label"] = escape_plot_text(line_value)
             if x_rows:
                 cells.sort(key=lambda cell: swept_values.get(x, {}).get(cell, 0))
                 points = [
@@ -84,12 +93,12 @@ def plot_comparison(
     if kind != "lines":
         if log:
             shared_axes.set_xscale("log")
-        return finish(figure, label, "share of runs", line)
+        return add_labels_and_legend(figure, label, "share of runs", line)
     if log:
         shared_axes.set_yscale("log")
     else:
         shared_axes.set_ylim(bottom=min(0, shared_axes.get_ylim()[0]))
-    return finish(figure, x_label, label, line)
+    return add_labels_and_legend(figure, x_label, label, line)
 
 
 def _group_cells(cells: Iterable[str], settings: Settings, x: str, line: str) -> dict[str, dict[str, list[str]]]:
@@ -97,13 +106,15 @@ def _group_cells(cells: Iterable[str], settings: Settings, x: str, line: str) ->
     panel_settings = [setting for setting in settings if setting not in {x, line}]
     series_by_panel: dict[str, dict[str, list[str]]] = {}
     for cell in cells:
-        title = "\n".join(literal(f"{setting} = {settings[setting][cell]}") for setting in panel_settings)
+        title = "\n".join(escape_plot_text(f"{setting} = {settings[setting][cell]}") for setting in panel_settings)
         line_value = settings[line][cell] if line else ""
         series_by_panel.setdefault(title, {}).setdefault(line_value, []).append(cell)
     return series_by_panel
 
 
-def _choose_x_and_line(settings: Settings, swept_values: Numbers, x: str, line: str, *, has_x: bool) -> tuple[str, str]:
+def _choose_x_and_line(
+    settings: Settings, swept_values: SweptValues, x: str, line: str, *, has_x: bool
+) -> tuple[str, str]:
     """Fill in the defaults: the first numeric setting runs along x, and a non-numeric one gives the lines."""
     x = _resolve_setting(x, settings)
     line = _resolve_setting(line, settings)
@@ -119,7 +130,7 @@ def _choose_x_and_line(settings: Settings, swept_values: Numbers, x: str, line: 
     return x, line
 
 
-def _is_numeric(setting: str, settings: Settings, swept_values: Numbers) -> bool:
+def _is_numeric(setting: str, settings: Settings, swept_values: SweptValues) -> bool:
     return setting in swept_values or bool(_parse_numbers(settings[setting]))
 
 
@@ -169,7 +180,7 @@ def _draw_means(
     for row, x, mean in zip(rows, xs, means, strict=True):
         if row["cell"] in failed_cells:
             axes.plot(x, mean, "kx", markersize=10, label="a run does not hold")
-    axes.set_xticks(list(positions.values()), [literal(text) for text in positions])
+    axes.set_xticks(list(positions.values()), [escape_plot_text(text) for text in positions])
 
 
 def _scale_interval(row: Row, factor: float) -> list[float]:
@@ -190,7 +201,9 @@ def _draw_two_metrics(
     for ((x, left, right), (y, low, high)), label, has_failed in zip(points, labels, failures, strict=True):
         axes.hlines(y, left, right, color=colour)
         axes.vlines(x, low, high, color=colour)
-        axes.annotate(literal(label), (x, y), (4, 4), textcoords="offset points", fontsize="small", color=colour)
+        axes.annotate(
+            escape_plot_text(label), (x, y), (4, 4), textcoords="offset points", fontsize="small", color=colour
+        )
         if has_failed:
             axes.plot(x, y, "kx", markersize=10, label="a run does not hold")
 

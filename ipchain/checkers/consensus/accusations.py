@@ -20,7 +20,7 @@ from ipchain.trace import BlockCommitted, Contradicted, Event, FaultBegan, Ledge
 from ipchain.trace.events import EvidenceHeld
 
 
-class OnlyLiarsAccused:
+class OnlyByzantineAccused:
     """Verifies every accusation that an honest office makes."""
 
     __slots__ = ("_byzantine", "_faulty", "_verifier", "tally")
@@ -61,12 +61,12 @@ class OnlyLiarsAccused:
         return question is not None and (evidence.against, question.offence) == (event.against, event.offence)
 
     def _report(self, now: Micros, key: str, event: Contradicted | EvidenceHeld) -> None:
-        self.tally.break_(
+        self.tally.record_violation(
             now, key, (event.office,), ((now, event),), office=event.office, against=event.against, at=now
         )
 
 
-_INVALID: Final = frozenset(
+_INVALID_MESSAGE_REASONS: Final = frozenset(
     (
         "bad-signature", "bad-certificate", "bad-proof", "bad-view-change", "wrong-new-view", "too-few-view-changes",
         "repeated-member", "impostor", "malformed", "malformed-entries", "out-of-range", "wrong-digest", "other-digest",
@@ -109,13 +109,13 @@ class HonestProofsHold:
             return
         is_forwarded_equivocation = event.reason in _EQUIVOCATION_REASONS and event.office in self._accusers
         self._accusers.discard(event.office)
-        if is_forwarded_equivocation or event.reason not in _INVALID:
+        if is_forwarded_equivocation or event.reason not in _INVALID_MESSAGE_REASONS:
             return
         if self._byzantine.isdisjoint((event.office, event.sender)):
             offices = (event.office, event.sender)
             evidence = ((now, event),)
             facts = {"office": event.office, "sender": event.sender, "kind": event.kind, "reason": event.reason}
-            self.tally.break_(now, "honest-proofs.refused", offices, evidence, at=now, **facts)
+            self.tally.record_violation(now, "honest-proofs.refused", offices, evidence, at=now, **facts)
 
     def close(self, end: Micros) -> None:
         """Do nothing: there is no final check."""

@@ -31,11 +31,11 @@ class MessagesKeepRules:
             case AuditBegan():
                 self._audited.add(event.office)
             case RuleBroken(office, rule, cause):
-                self.tally.break_(
+                self.tally.record_violation(
                     now, "audit.broken", (office,), ((now, event),), office=office, rule=rule, cause=cause, at=now
                 )
             case OfficeHalted(office) if office in self._audited:
-                self.tally.break_(now, "audit.halted", (office,), ((now, event),), office=office, at=now)
+                self.tally.record_violation(now, "audit.halted", (office,), ((now, event),), office=office, at=now)
             case _:
                 pass
 

@@ -28,7 +28,7 @@ from ipchain.trace import Event, LeaderChosen, NodeProposed, OfficeStarted, Roun
 _NOBODY: Final[frozenset[OfficeId]] = frozenset()
 
 
-class Votes:
+class VoteRecord:
     """The votes of one run. Each protocol has a subclass that knows which votes support a decision."""
 
     __slots__ = ()
@@ -58,7 +58,7 @@ class Votes:
         return fewest_missing
 
 
-class CommitVotes(Votes):
+class CommitVotes(VoteRecord):
     """PBFT and Tendermint: the votes of the last phase."""
 
     __slots__ = ("_phase", "_voters")
@@ -80,7 +80,7 @@ class CommitVotes(Votes):
         return (voters_by_round[round_],) if exactly else voters_by_round.values()
 
 
-class ChainVotes(Votes):
+class ChainVotes(VoteRecord):
     """HotStuff: the votes for the last of `chain_length` consecutive nodes make a block final."""
 
     __slots__ = ("_chain_length", "_nodes", "_views", "_voters")
@@ -121,7 +121,7 @@ class ChainVotes(Votes):
         return node is None or (node.height, node.batch) == (height, batch)
 
 
-class LapSignatures(Votes):
+class LapSignatures(VoteRecord):
     """Authority rotation: each office's last signed turn in each lap."""
 
     __slots__ = ("_laps", "_last_led_turn", "_signed_turns")
@@ -155,7 +155,7 @@ class LapSignatures(Votes):
             yield {office for office, turn in self._signed_turns[self._laps[index]].items() if turn >= round_}
 
 
-class Terms(Votes):
+class RaftTerms(VoteRecord):
     """Raft: an office acknowledges entries only in the term of their leader."""
 
     __slots__ = ("_last_term", "_offices_by_term", "_restarted", "_untraced_terms")
@@ -190,7 +190,7 @@ class Terms(Votes):
         yield entered | restarted | untraced
 
 
-class Hub(Votes):
+class HubVotes(VoteRecord):
     """The hub decides alone."""
 
     __slots__ = ("_hub",)
@@ -209,7 +209,7 @@ class Hub(Votes):
         return (self._hub,)
 
 
-def votes_under(consensus: Consensus) -> Votes | None:
+def build_vote_record(consensus: Consensus) -> VoteRecord | None:
     """Build an empty record of votes for this consensus model. Return None for a plugin."""
     if isinstance(consensus.settings, HotStuffSettings):
         return ChainVotes(RULES[consensus.settings.variant].chain)
@@ -217,6 +217,6 @@ def votes_under(consensus: Consensus) -> Votes | None:
         "pbft": CommitVotes("commit"),
         "tendermint": CommitVotes("precommit"),
         "authority": LapSignatures(),
-        "raft": Terms(),
-        "hub": Hub(),
+        "raft": RaftTerms(),
+        "hub": HubVotes(),
     }.get(consensus.model)

@@ -60,7 +60,7 @@ class HotStuffOrder:
 
         self.tally.checks += 1
         if self._is_within_fault_bound and self._active_views.isdisjoint((view - 1, view - 1 - EPOCH_STRIDE)):
-            self.tally.break_(
+            self.tally.record_violation(
                 now, "hotstuff.view-skipped", (office,), ((now, event),), office=office, view=view, at=now
             )
 
@@ -68,7 +68,7 @@ class HotStuffOrder:
         latest_view = max(last_vote[0], self._timed_out.get(office, 0))
         if view <= latest_view and (view, event.choice) != last_vote:  # the same vote may be resent after a crash
             evidence = ((now, event),)
-            self.tally.break_(
+            self.tally.record_violation(
                 now, "hotstuff.vote-goes-back", (office,), evidence, office=office, view=view, later=latest_view, at=now
             )
         self._last_vote[office] = (view, event.choice)
@@ -297,4 +297,4 @@ class HotStuffRules:
         self._last_final = chain_start
 
     def _report(self, now: Micros, key: str, event: NodeProposed | VoteCast | QuorumReached, **facts: int) -> None:
-        self.tally.break_(now, key, (event.office,), ((now, event),), office=event.office, at=now, **facts)
+        self.tally.record_violation(now, key, (event.office,), ((now, event),), office=event.office, at=now, **facts)

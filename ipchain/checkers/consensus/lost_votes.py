@@ -6,7 +6,7 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import asdict, replace
 
-from ipchain.checkers.timeline import ACTIONS, Quarantine
+from ipchain.checkers.timeline import RECOVERY_ACTIONS, Quarantine
 from ipchain.checkers.verdict import TimedEvent, observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
@@ -34,7 +34,7 @@ class LostVote(Struct, frozen=True):
     lacks: Annotated[Literal["records", "key-and-store", "store"], Meta(description="what it needs to vote again")]
 
 
-def lost_votes(records: Iterable[TimedEvent]) -> tuple[LostVote, ...]:
+def find_lost_votes(records: Iterable[TimedEvent]) -> tuple[LostVote, ...]:
     """List the periods in which an office could not vote, by office and time. Omit a store that repaired itself."""
     quarantine = Quarantine()
     ongoing: dict[OfficeId, LostVote] = {}
@@ -54,7 +54,7 @@ def lost_votes(records: Iterable[TimedEvent]) -> tuple[LostVote, ...]:
                 if lost_vote and type(event) is StoreOpened and event.row == NEW_STORE:
                     ended.append(replace(lost_vote, until_us=now))
             elif type(event) is StoreOpened and (lost_vote is None or lost_vote.found != event.row):
-                is_repairable = ACTIONS.get(event.row) is Action.REPAIR
+                is_repairable = RECOVERY_ACTIONS.get(event.row) is Action.REPAIR
                 since = lost_vote.since_us if lost_vote else now
                 ongoing[office] = LostVote(
                     office, since, None, event.row, "records" if is_repairable else "key-and-store"
@@ -83,7 +83,7 @@ def _describe_waits(trace: Trace) -> Iterator[Sentence]:
     return (sentences[office] for office in sorted(sentences))
 
 
-def lost_vote_notices(scenario: Scenario, trace: Trace, lost: tuple[LostVote, ...]) -> Iterator[Sentence]:
+def describe_lost_votes(scenario: Scenario, trace: Trace, lost: tuple[LostVote, ...]) -> Iterator[Sentence]:
     """Yield a sentence per office that waited for peers and per lost vote, and one if the others lack a quorum."""
     yield from _describe_waits(trace)
     for lost_vote in lost:

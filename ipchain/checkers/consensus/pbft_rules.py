@@ -73,7 +73,9 @@ class NullRequests:
         record = self.changed.pop(office, None)
         if record is not None:
             at, block = record
-            self._tally.break_(at, "pbft.null", (office,), (record,), office=office, height=block.height, at=at)
+            self._tally.record_violation(
+                at, "pbft.null", (office,), (record,), office=office, height=block.height, at=at
+            )
 
 
 VIEW_CHANGE: Final = "view-change"
@@ -81,7 +83,7 @@ PRE_PREPARE: Final = "pre-prepare"
 COMMIT: Final = "commit"
 
 
-class Question:
+class SlotVotes:
     """The votes for one view and sequence number.
 
     `first` is the first vote, cast at time `at`; all others must share its `choice`. `agreed` are the offices that have
@@ -126,7 +128,7 @@ class PbftRules:
         self._interval = interval
         self._membership = membership
         self._byzantine = byzantine
-        self._slots: dict[tuple[int, int, str], Question] = {}
+        self._slots: dict[tuple[int, int, str], SlotVotes] = {}
         """By view and sequence. With Byzantine offices also by choice, because a primary may equivocate."""
         self._first_commits: dict[tuple[int, int], tuple[Micros, VoteCast]] = {}
         """By view and sequence: the first commit vote. Used only in runs with Byzantine offices."""
@@ -194,7 +196,7 @@ class PbftRules:
             if first_commit.choice != vote.choice:
                 self._report(now, "pbft.two-choices", vote, first_at, first_commit)
         if slot is None:
-            slot = self._slots[slot_key] = Question(now, vote, self._count_honest_quorum(sequence))
+            slot = self._slots[slot_key] = SlotVotes(now, vote, self._count_honest_quorum(sequence))
             self._check_first_vote(now, vote)
         elif vote.choice != slot.choice:
             self._report(now, "pbft.two-choices", vote, slot.at, slot.first)
@@ -284,7 +286,7 @@ class PbftRules:
         related_at: Micros,
         related_event: Event,
     ) -> None:
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             key,
             (event.office,),

@@ -10,7 +10,7 @@ Source: Raft paper, sections 5.2, 5.4.3 and 6.
 
 from typing import Final
 
-from ipchain.checkers.consensus.voters import Groups
+from ipchain.checkers.consensus.voters import VoterGroups
 from ipchain.checkers.verdict import CheckCount
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, LeaderChosen, OfficeStarted, QuorumReached, VoteCast, VotersChanged
@@ -25,8 +25,8 @@ class RaftRules:
 
     def __init__(self, members: tuple[OfficeId, ...]) -> None:
         self.tally = CheckCount()
-        self._initial_groups: Groups = (frozenset(members),)
-        self._voter_groups: dict[OfficeId, Groups] = {}
+        self._initial_groups: VoterGroups = (frozenset(members),)
+        self._voter_groups: dict[OfficeId, VoterGroups] = {}
         """The voters that each office reports for itself."""
         self._votes: dict[tuple[int, str], set[OfficeId]] = {}
         """By term and candidate: the offices that voted for it."""
@@ -82,7 +82,7 @@ class RaftRules:
             self._report("raft.elected-without-the-final", now, leader, votes, height=quorum.height)
 
     def _report(self, key: str, now: Micros, event: LeaderChosen, votes: set[OfficeId], **facts: int) -> None:
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             key,
             (event.office,),

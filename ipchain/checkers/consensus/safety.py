@@ -13,8 +13,8 @@ A quorum of Byzantine offices is not detected: Raft trusts its members, and PBFT
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
-from ipchain.checkers.consensus.counted_votes import Votes
-from ipchain.checkers.consensus.voters import Groups, Voters, in_force
+from ipchain.checkers.consensus.counted_votes import VoteRecord
+from ipchain.checkers.consensus.voters import VoterGroups, Voters, find_groups_in_force
 from ipchain.checkers.verdict import CheckCount, Handlers
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.quorum import byzantine_quorum, majority
@@ -35,7 +35,7 @@ from ipchain.trace import (
 )
 from ipchain.trace.events import NEW_STORE, ROUNDS_RESTART
 
-QUORUM: Final[Mapping[str, Callable[[int], int]]] = {
+QUORUM_SIZE_BY_MODEL: Final[Mapping[str, Callable[[int], int]]] = {
     "raft": majority,
     "pbft": byzantine_quorum,
     "hub": lambda _members: 1,
@@ -49,13 +49,13 @@ Under authority rotation more than half must have built on a block (rolling fina
 Sources: Raft paper, section 5.2; PBFT and HotStuff papers, section 3; Tendermint paper, section 2.1.
 """
 
-NO_SUCH_RULE: Final = -1
+ANY_COUNTED_ROUND: Final = -1
 """The `counted_round` of a quorum under models that do not care in which round an entry was proposed."""
 
-REPORT_THEIR_VOTERS: Final = frozenset(("raft",))
+MODELS_REPORTING_VOTERS: Final = frozenset(("raft",))
 """Models whose members change step by step, in an office's own log, and not at one height for all."""
 
-CERTIFIES: Final = frozenset(("pbft", "hub", "hotstuff", "tendermint", "authority"))
+MODELS_WITH_CERTIFICATES: Final = frozenset(("pbft", "hub", "hotstuff", "tendermint", "authority"))
 """Models whose blocks carry a certificate that names a quorum."""
 
 _MAX_CACHED_QUORUMS: Final = 1024
@@ -93,7 +93,7 @@ class VotesOnce:
             votes = self._first_votes[slot] = {}
         first_at, first_vote = votes.setdefault(event.office, (now, event))
         if first_vote.choice != event.choice:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "votes-once.twice",
                 (event.office,),
@@ -164,7 +164,7 @@ class OneLeader:
         earlier_at: Micros,
         earlier_event: LeaderChosen | RoundEntered,
     ) -> None:
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             key,
             tuple(dict.fromkeys((earlier_event.office, event.office))),
@@ -222,7 +222,11 @@ class NoFinalWithoutQuorum:
     name: Final = "no-final-without-quorum"
 
     def __init__(
-        self, model: str, membership: Voters, votes: Votes | None = None, byzantine: frozenset[OfficeId] = frozenset()
+        self,
+        model: str,
+        membership: Voters,
+        votes: VoteRecord | None = None,
+        byzantine: frozenset[OfficeId] = frozenset(),
     ) -> None:
         self.tally = CheckCount()
         self.handlers: Handlers = {
@@ -238,16 +242,16 @@ class NoFinalWithoutQuorum:
         self._byzantine = byzantine
         self._verified_votes: set[tuple[Height, str, tuple[OfficeId, ...], int]] = set()
         """A cache of the quorums whose members' votes were found: height, batch, counted members and round."""
-        self._quorum_size = QUORUM.get(model) or MODELS[model].quorum
+        self._quorum_size = QUORUM_SIZE_BY_MODEL.get(model) or MODELS[model].quorum
         self._membership = membership
-        self._offices_report_voters = model in REPORT_THEIR_VOTERS
-        self._reported_voters: dict[OfficeId, list[tuple[Height, Groups]]] = {}
+        self._offices_report_voters = model in MODELS_REPORTING_VOTERS
+        self._reported_voters: dict[OfficeId, list[tuple[Height, VoterGroups]]] = {}
         """The voters that each office reports, with their first height; newest last."""
         self._required_power: dict[frozenset[OfficeId], int] = {}
-        self._has_certificates = model in CERTIFIES
+        self._has_certificates = model in MODELS_WITH_CERTIFICATES
         self._decision_rounds: dict[tuple[Height, str], int] = {}
         """The round in which each decision was first counted."""
-        self._valid_quorums: dict[tuple[OfficeId, ...], Groups] = {}
+        self._valid_quorums: dict[tuple[OfficeId, ...], VoterGroups] = {}
         """A cache of valid quorums, each with the voter groups for which it is valid."""
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -258,7 +262,7 @@ class NoFinalWithoutQuorum:
         """Do nothing: there is no final check."""
 
     def _on_quorum(self, now: Micros, event: QuorumReached) -> None:
-        if event.counted_round not in (NO_SUCH_RULE, event.round):
+        if event.counted_round not in (ANY_COUNTED_ROUND, event.round):
             self._report(now, event, "quorum.old-round", event.members)
         elif self._is_quorum(event.members, event):
             self._decision_rounds.setdefault((event.height, event.batch), event.round)
@@ -307,7 +311,7 @@ class NoFinalWithoutQuorum:
         self._reported_voters.setdefault(event.office, []).append((event.from_height, groups))
         non_members = tuple(office for office in event.voters if office not in self._membership.admitted)
         if non_members:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "quorum.strangers",
                 (event.office,),
@@ -318,12 +322,14 @@ class NoFinalWithoutQuorum:
                 at=now,
             )
 
-    def _find_voter_groups(self, event: QuorumReached | BlockCommitted) -> Groups:
+    def _find_voter_groups(self, event: QuorumReached | BlockCommitted) -> VoterGroups:
         """Return the groups of voters in each of which this office needs a quorum at this height."""
         if self._offices_report_voters:
             # Until it reports a change, it counts the initial members.
-            return in_force(self._reported_voters.get(event.office) or self._membership.by_height[:1], event.height)
-        return in_force(self._membership.by_height, event.height)
+            return find_groups_in_force(
+                self._reported_voters.get(event.office) or self._membership.by_height[:1], event.height
+            )
+        return find_groups_in_force(self._membership.by_height, event.height)
 
     def _is_quorum(self, offices: tuple[OfficeId, ...], event: QuorumReached | BlockCommitted) -> bool:
         """Return whether the offices are distinct, are all voters, and hold enough power in each group."""
@@ -370,7 +376,7 @@ class NoFinalWithoutQuorum:
         needed = max(map(self._get_required_power, groups))
         if key in {"quorum.not-one", "quorum.not-certified"}:
             key, wrong, needed = self._explain_invalid_quorum(counted, groups) or (key, wrong, needed)
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             key,
             (event.office,),
@@ -384,7 +390,7 @@ class NoFinalWithoutQuorum:
         )
 
     def _explain_invalid_quorum(
-        self, counted: tuple[OfficeId, ...], groups: Groups
+        self, counted: tuple[OfficeId, ...], groups: VoterGroups
     ) -> tuple[str, tuple[OfficeId, ...], int] | None:
         """Explain why the counted offices are not a quorum, or return None if they are merely too few.
 

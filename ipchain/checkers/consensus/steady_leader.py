@@ -2,9 +2,9 @@
 
 A timer bug often breaks no safety rule and only causes needless leader changes, which a liveness bound tolerates.
 
-The network is calm when no fault and no change of members or their consensus keys has been in effect for `QUIET`
-leader timeouts. Under Raft with pre-votes and quorum checks, it is also calm while a tolerated number of followers
-is stopped or cut off (dissertation, 4.2.3 and 9.6). A regular rotation of leaders does not count.
+The network is calm when no fault and no change of members or their consensus keys has been in effect for
+`CALM_AFTER_TIMEOUTS` leader timeouts. Under Raft with pre-votes and quorum checks, it is also calm while a tolerated
+number of followers is stopped or cut off (dissertation, 4.2.3 and 9.6). A regular rotation of leaders does not count.
 
 The guarantee presumes links that are fast compared with the timeouts, so it is not built in.
 """
@@ -31,7 +31,7 @@ from ipchain.trace import (
     VoteCast,
 )
 
-QUIET: Final = 10
+CALM_AFTER_TIMEOUTS: Final = 10
 
 _GIVE_UP_PHASES: Final = frozenset(("view-change", "timeout", "give-up"))
 """The phases of votes against a leader: PBFT, HotStuff, authority."""
@@ -112,7 +112,7 @@ class SteadyLeader:
         return height_at_request > self._view_heights.get(vote.round - 1, 0)
 
     def _mark_disturbed(self, now: Micros, offices: tuple[OfficeId, ...]) -> None:
-        self._disturbed_until |= dict.fromkeys(offices, now + QUIET * self._timeout_us)
+        self._disturbed_until |= dict.fromkeys(offices, now + CALM_AFTER_TIMEOUTS * self._timeout_us)
 
     def _is_calm(self, now: Micros, office: OfficeId) -> bool:
         recovering = {code for code, until in self._disturbed_until.items() if now < until}
@@ -122,4 +122,4 @@ class SteadyLeader:
     def _report_if_calm(self, now: Micros, event: VoteCast | RoundEntered | SteppedDown) -> None:
         if self._is_calm(now, event.office):
             key = "steady-leader.deposed" if type(event) is SteppedDown else "steady-leader.gave-up"
-            self.tally.break_(now, key, (event.office,), ((now, event),), office=event.office, at=now)
+            self.tally.record_violation(now, key, (event.office,), ((now, event),), office=event.office, at=now)

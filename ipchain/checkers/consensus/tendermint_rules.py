@@ -28,7 +28,7 @@ STEPS: Final = ("proposal", "prevote", "precommit")
 NIL: Final = "nil"
 
 
-class Ballots:
+class HeightVotes:
     """The proposals and prevotes of honest offices at one height.
 
     `proposed` and `prevotes` (voting power) are keyed by round and value. `quorum` is the honest power in any quorum.
@@ -57,7 +57,7 @@ class TendermintRules:
         self.tally = CheckCount()
         self._byzantine = byzantine
         self._membership = membership
-        self._votes_by_height: dict[Height, Ballots] = {}
+        self._votes_by_height: dict[Height, HeightVotes] = {}
         self._last_position: defaultdict[OfficeId, tuple[Height, int, int]] = defaultdict(lambda: (0, 0, 0))
         """Height, round and step of each office's latest message."""
         self._locks: dict[OfficeId, tuple[Micros, VoteCast]] = {}
@@ -82,7 +82,7 @@ class TendermintRules:
         votes = self._votes_by_height.get(height)
         if votes is None:
             members = self._membership.at(height)
-            votes = self._votes_by_height[height] = Ballots(
+            votes = self._votes_by_height[height] = HeightVotes(
                 self._membership.power_of(members), self._membership.power_of(members & self._byzantine)
             )
 
@@ -105,7 +105,7 @@ class TendermintRules:
         else:
             votes.proposed.add((round_, event.choice))
 
-    def _check_prevote(self, now: Micros, event: VoteCast, votes: Ballots) -> None:
+    def _check_prevote(self, now: Micros, event: VoteCast, votes: HeightVotes) -> None:
         power = self._membership.power_of((event.office,))
         vote = (event.round, event.choice)
         votes.voted[event.round] += power
@@ -121,11 +121,11 @@ class TendermintRules:
             if all(votes.prevotes[round_, event.choice] < votes.quorum for round_ in rounds_since_lock):
                 self._report(now, event, "tendermint.locked", (locked_at, lock))
 
-    def _may_have_byzantine_proposer(self, event: VoteCast, votes: Ballots) -> bool:
+    def _may_have_byzantine_proposer(self, event: VoteCast, votes: HeightVotes) -> bool:
         """Return whether no honest office proposed in this round, so that any proposal was a Byzantine office's."""
         return all(round_ != event.round for round_, _ in votes.proposed)
 
-    def _check_precommit(self, now: Micros, event: VoteCast, votes: Ballots) -> None:
+    def _check_precommit(self, now: Micros, event: VoteCast, votes: HeightVotes) -> None:
         prevoted_power = votes.voted[event.round] if event.choice == NIL else votes.prevotes[event.round, event.choice]
         if prevoted_power < votes.quorum:
             self._report(now, event, "tendermint.no-quorum")
@@ -133,7 +133,7 @@ class TendermintRules:
             self._locks[event.office] = (now, event)
 
     def _report(self, now: Micros, event: VoteCast, key: str, *earlier_events: tuple[Micros, VoteCast]) -> None:
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             key,
             (event.office,),

@@ -13,7 +13,7 @@ from ipchain.trace import DecisionEnacted
 
 NextEpoch = Callable[[Height], Height]
 
-Groups = tuple[frozenset[OfficeId], ...]
+VoterGroups = tuple[frozenset[OfficeId], ...]
 """The sets of voters that must each reach a quorum: the members and, during Raft's joint consensus, the old ones."""
 
 
@@ -37,7 +37,7 @@ class Voters:
         self._power = dict.fromkeys(members, 1) | dict(offices)
         self._has_equal_power = set(self._power.values()) <= {1}
         self._enacted: set[tuple[Height, str]] = set()
-        self.by_height: list[tuple[Height, Groups]] = [(0, (frozenset(members),))]
+        self.by_height: list[tuple[Height, VoterGroups]] = [(0, (frozenset(members),))]
         """Each set of voters with its first height; newest last."""
         self.admitted = frozenset(members)
         """Present and former members."""
@@ -59,7 +59,7 @@ class Voters:
 
     def at(self, height: Height) -> frozenset[OfficeId]:
         """Return the voters for the block at this height."""
-        return in_force(self.by_height, height)[0]
+        return find_groups_in_force(self.by_height, height)[0]
 
     def power_of(self, offices: Collection[OfficeId]) -> int:
         """Return the total voting power of these distinct offices."""
@@ -68,7 +68,7 @@ class Voters:
         return sum(self._power.get(office, 1) for office in offices)
 
 
-def voters_of(scenario: Scenario) -> Voters:
+def build_voters(scenario: Scenario) -> Voters:
     """Build the voters at the start of the scenario."""
     consensus = scenario.consensus
     non_validators = scenario.governance.constitution.non_validators
@@ -78,7 +78,7 @@ def voters_of(scenario: Scenario) -> Voters:
     return Voters(consensus.members, next_epoch_of(consensus.settings), powers)
 
 
-def in_force(history: list[tuple[Height, Groups]], height: Height) -> Groups:
+def find_groups_in_force(history: list[tuple[Height, VoterGroups]], height: Height) -> VoterGroups:
     """Find the newest voter groups in force at this height, or the oldest if the height precedes them all."""
     from_height, groups = history[-1]
     if from_height <= height:  # fast path: the usual case

@@ -13,16 +13,16 @@ from ipchain.checkers.verdict import (
     CheckResult,
     Finding,
     Verdict,
+    build_untested_result,
+    build_verdict,
     observation_sentence,
-    untested,
-    verdict_on,
 )
 from ipchain.governance.constitution import KINDS, DecisionKind
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.fit import fit_of
-from ipchain.metrics.following import Constitutions, tests_of
+from ipchain.governance.fit import compute_fit
+from ipchain.metrics.following import Constitutions, find_following_tests
 from ipchain.names import Micros, OfficeId
-from ipchain.scenario.describing.fit_forecast import fit_text
+from ipchain.scenario.describing.fit_forecast import format_fit
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.following import DEFAULT_TEST, Fits
@@ -128,7 +128,7 @@ class FollowsByItsTest:
         """Return whether the sender's ballots pass the receiver's test for this kind of decision."""
         kind = cast("DecisionKind", opening.kind)
         yes_votes = ballots.count("yes")
-        test = tests_of(self._scenario, sender, receiver).get(kind)
+        test = find_following_tests(self._scenario, sender, receiver).get(kind)
         if test is None or (kind == "upgrade" and opening.concerns.startswith("link ")):
             return False
         if test != "own-quota":
@@ -143,7 +143,9 @@ class FollowsByItsTest:
 
     def _report(self, now: Micros, key: str, event: OnLedger, motion: str, **facts: object) -> None:
         evidence = ((now, event),)
-        self.tally.break_(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, motion=motion, **facts)
+        self.tally.record_violation(
+            now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, motion=motion, **facts
+        )
 
 
 class FitsChecker:
@@ -157,7 +159,7 @@ class FitsChecker:
         self._expectation = expectation
         self._check = check = expectation.check
         self._constitutions = Constitutions(scenario)
-        self._tests = tests_of(scenario, check.decisions_of, check.at)
+        self._tests = find_following_tests(scenario, check.decisions_of, check.at)
         self._end_reason = ""
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -168,11 +170,13 @@ class FitsChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the fit for each kind of decision with the expected bounds."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         if self._end_reason != "completed":
-            return untested(observation_sentence("run.cut-short", why=self._end_reason or "interrupted", end=end))
+            return build_untested_result(
+                observation_sentence("run.cut-short", why=self._end_reason or "interrupted", end=end)
+            )
 
         check = self._check
         constitutions = self._constitutions.of
@@ -181,14 +185,14 @@ class FitsChecker:
         try:
             for kind in kinds:
                 test = self._tests.get(kind, DEFAULT_TEST)
-                fits[kind] = fit_of(constitutions[check.decisions_of], constitutions[check.at], kind, test)
+                fits[kind] = compute_fit(constitutions[check.decisions_of], constitutions[check.at], kind, test)
         except GameTooLarge:
-            return untested(observation_sentence("power.too-large"))
+            return build_untested_result(observation_sentence("power.too-large"))
 
         failing_kinds = [kind for kind in kinds if not check.allows(fits[kind].share)]
         worst_kind = min(failing_kinds or kinds, key=lambda kind: fits[kind].share)
         fit = fits[worst_kind]
-        facts = {"fit": fit_text(fit.share), "needed": fit.needed, "members": fit.members, "fewest": fit.fewest}
+        facts = {"fit": format_fit(fit.share), "needed": fit.needed, "members": fit.members, "fewest": fit.fewest}
         observed = observation_sentence("fits.found", kind=worst_kind, **facts)
         if failing_kinds:
             return CheckResult(Finding.DOES_NOT_HOLD, observed, len(kinds), end)

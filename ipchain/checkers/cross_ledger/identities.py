@@ -7,11 +7,11 @@ applies them. `nothing-lost-between` checks that the packets arrive in time. All
 from dataclasses import replace
 from typing import Final
 
-from ipchain.checkers.entries import TAKES_EFFECT
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.verdict import CheckCount, Finding, Verdict, observation_sentence
 from ipchain.identity.purposes import KeyRole
-from ipchain.ledger.transaction import KeyedTransaction, transaction_of
+from ipchain.ledger.transaction import KeyedTransaction, decode_transaction
 from ipchain.metrics.identities import Identities
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
@@ -61,19 +61,19 @@ class RevokedEverywhere:
             change = self._last_change
             if change and change.revoked:
                 self._revocation_by_packet[ledger_event.packet] = change
-                receiver = self._links[ledger_event.link].peer_of(ledger)
+                receiver = self._links[ledger_event.link].get_peer(ledger)
                 self._unsent.pop((receiver, change.old), None)
         elif type(ledger_event) is PacketTaken:
             if revocation := self._revocation_by_packet.get(ledger_event.packet):
                 self.tally.checks += 1
                 self._revoked_at_height.setdefault((ledger, revocation.old), ledger_event.height)
                 self._unapplied[ledger, revocation.old] = (now, event)
-        elif type(ledger_event) is EntryExecuted and ledger_event.outcome in TAKES_EFFECT:
+        elif type(ledger_event) is EntryExecuted and ledger_event.outcome in EFFECTIVE_OUTCOMES:
             signer = ledger_event.signer
             if signer not in self._first_key:
                 return
             self.tally.checks += 1
-            transaction = transaction_of(ledger_event.body)
+            transaction = decode_transaction(ledger_event.body)
             key = transaction.key.hex() if isinstance(transaction, KeyedTransaction) else self._first_key[signer]
             if ledger_event.height > self._revoked_at_height.get((ledger, key), ledger_event.height):
                 self._report(now, "revoked.took-effect", event, ledger, signer)
@@ -104,7 +104,7 @@ class RevokedEverywhere:
         self.tally.missed = _describe_pending_revocation(self._identities)
 
     def _report(self, now: Micros, key: str, event: OnLedger, ledger: str, owner: OfficeId) -> None:
-        self.tally.break_(now, key, (event.seen.office,), ((now, event),), ledger=ledger, owner=owner, at=now)
+        self.tally.record_violation(now, key, (event.seen.office,), ((now, event),), ledger=ledger, owner=owner, at=now)
 
 
 def _describe_pending_revocation(identities: Identities) -> str:
@@ -177,11 +177,11 @@ class OneIdentifier:
         if type(ledger_event) is HolderNamed:
             self._on_named(now, event, ledger_event)
         elif type(ledger_event) is PacketSent and ledger_event.kind == "holder":
-            self._in_transit[ledger_event.packet] = self._links[ledger_event.link].peer_of(event.ledger)
+            self._in_transit[ledger_event.packet] = self._links[ledger_event.link].get_peer(event.ledger)
         elif type(ledger_event) is PacketTaken:
             self._in_transit.pop(ledger_event.packet, None)
         elif type(ledger_event) is EntryExecuted and ledger_event.verb in {"merge", "split"}:
-            if ledger_event.outcome not in TAKES_EFFECT:
+            if ledger_event.outcome not in EFFECTIVE_OUTCOMES:
                 return
             enrolments = getattr(self._steps[ledger_event.reference].act, "enrolments", ())
             correction = (ledger_event.verb, frozenset(enrolments))
@@ -217,4 +217,6 @@ class OneIdentifier:
             self.tally.missed = observation_sentence("identifier.on-the-way", ledgers=tuple(sorted(waiting_ledgers)))
 
     def _report(self, now: Micros, key: str, event: OnLedger, ledger: str, record: str) -> None:
-        self.tally.break_(now, key, (event.seen.office,), ((now, event),), ledger=ledger, record=record, at=now)
+        self.tally.record_violation(
+            now, key, (event.seen.office,), ((now, event),), ledger=ledger, record=record, at=now
+        )

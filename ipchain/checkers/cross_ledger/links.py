@@ -14,14 +14,14 @@ from ipchain.checkers.cross_ledger.identities import OneIdentifier, RevokedEvery
 from ipchain.checkers.cross_ledger.one_title import OneTitle
 from ipchain.checkers.cross_ledger.same_record import SameRecord
 from ipchain.checkers.verdict import CheckCount, Guarantee, TimedEvent, observation_sentence
-from ipchain.governance.link_changes import change_in
-from ipchain.interop.packets import NEVER_EXPIRES, OF_THE_BORDER
+from ipchain.governance.link_changes import parse_link_change
+from ipchain.interop.packets import AUTOMATIC_PACKET_KINDS, NEVER_EXPIRES
 from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.rights import clauses
-from ipchain.rights.law import law_in
+from ipchain.rights.law import parse_law_version
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
-from ipchain.scenario.sections.ledgers import block_time_us
+from ipchain.scenario.sections.ledgers import estimate_block_time_us
 from ipchain.trace import (
     BorderEvent,
     DecisionEnacted,
@@ -57,7 +57,7 @@ class _LinkGuarantee:
         """The ledgers whose law has shared records, which came with the edition 2027-01."""
 
     def _track_law(self, ledger: str, decision: DecisionEnacted) -> None:
-        if not decision.obstacle and clauses.SHARED_RECORDS.is_in(law_in(decision.concerns)):
+        if not decision.obstacle and clauses.SHARED_RECORDS.is_in(parse_law_version(decision.concerns)):
             self._ledgers_under_2027_law.add(ledger)
 
     def close(self, end: Micros) -> None:
@@ -69,7 +69,7 @@ class _LinkGuarantee:
 
     def _report(self, now: Micros, key: str, event: OnLedger, *earlier_events: TimedEvent, **facts: object) -> None:
         evidence = (*earlier_events, (now, event))
-        self.tally.break_(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, **facts)
+        self.tally.record_violation(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, **facts)
 
 
 class NothingLostBetween(_LinkGuarantee):
@@ -87,7 +87,8 @@ class NothingLostBetween(_LinkGuarantee):
         super().__init__(scenario)
         self._faults = {fault.id: fault for fault in scenario.faults}
         block_us = {
-            ledger.name: block_time_us(ledger, scenario.offices, scenario.network) for ledger in scenario.ledgers
+            ledger.name: estimate_block_time_us(ledger, scenario.offices, scenario.network)
+            for ledger in scenario.ledgers
         }
         self._allowed_us = {
             link.id: MINUTE + 10 * max(block_us[name] for name in link.between) for link in scenario.links
@@ -222,7 +223,9 @@ class NothingLostBetween(_LinkGuarantee):
             self.tally.checks += 1
             facts = {"right": packet.right, "ledger": event.ledger, "sent": sent_at, "allowed": allowed_us}
             evidence = ((sent_at, event),)
-            self.tally.break_(deadline, "nothing-lost-between.no-answer", (packet.from_office,), evidence, **facts)
+            self.tally.record_violation(
+                deadline, "nothing-lost-between.no-answer", (packet.from_office,), evidence, **facts
+            )
 
 
 class TakenOnce(_LinkGuarantee):
@@ -271,7 +274,7 @@ class ExpiryKept(_LinkGuarantee):
         if type(ledger_event) is DecisionEnacted:
             self._track_law(event.ledger, ledger_event)
         elif type(ledger_event) is PacketSent:
-            never_expires = ledger_event.kind in {"key", "holder", *OF_THE_BORDER}
+            never_expires = ledger_event.kind in {"key", "holder", *AUTOMATIC_PACKET_KINDS}
             lifetime_us = NEVER_EXPIRES if never_expires else self._links[ledger_event.link].expires_us
             self._expires_at[ledger_event.packet] = ledger_event.ledger_time + lifetime_us
         elif type(ledger_event) is PacketHeld:
@@ -341,7 +344,9 @@ class MembersVouch(_LinkGuarantee):
         super().__init__(scenario)
         self._ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
         self._members: dict[tuple[str, str, int], tuple[OfficeId, ...]] = {
-            (link.id, name, 0): link.signers_of(self._ledgers[name]) for link in scenario.links for name in link.between
+            (link.id, name, 0): link.list_signers(self._ledgers[name])
+            for link in scenario.links
+            for name in link.between
         }
         """By link, sender and epoch."""
         self._newest_epoch: dict[tuple[str, str], int] = {}
@@ -382,7 +387,7 @@ class MembersVouch(_LinkGuarantee):
 
     def _on_members_believed(self, now: Micros, event: OnLedger, update: MembersBelieved) -> None:
         """Check that the previous epoch's members vouched for the new ones, and that these are the sender's."""
-        sender = self._links[update.link].peer_of(event.ledger)
+        sender = self._links[update.link].get_peer(event.ledger)
         epoch_key = (update.link, sender, update.epoch)
         if not update.signers:  # named by the receiver's own motion
             self._members[epoch_key] = update.members
@@ -411,7 +416,7 @@ class MembersVouch(_LinkGuarantee):
         elif decision.kind == "admit-office":
             self._expelled.discard((ledger, decision.concerns))
         else:
-            change = change_in(decision.concerns)
+            change = parse_link_change(decision.concerns)
             if change and change.signatures:
                 self._required_signatures[change.link, ledger] = change.signatures
 
@@ -421,7 +426,7 @@ class MembersVouch(_LinkGuarantee):
         """Check the signers of an accepted proof. Return whether the guarantee is still unviolated."""
         self.tally.checks += 1
         link = self._links[link_id]
-        sender = link.peer_of(event.ledger)
+        sender = link.get_peer(event.ledger)
         members = self._members.get((link_id, sender, epoch), ())
         default_needed = link.needed(self._ledgers[sender].consensus.model, max(1, len(members)))
         needed = self._required_signatures.get((link_id, event.ledger), default_needed)
@@ -448,7 +453,7 @@ class MembersVouch(_LinkGuarantee):
         return self.tally.breach is None
 
 
-OVER_LEDGERS: Final[Mapping[str, Callable[[Scenario], Guarantee]]] = {
+CROSS_LEDGER_GUARANTEES: Final[Mapping[str, Callable[[Scenario], Guarantee]]] = {
     SameRecord.name: lambda scenario: SameRecord(scenario, NothingLostBetween(scenario)),
     OneTitle.name: OneTitle,
     NothingLostBetween.name: NothingLostBetween,

@@ -8,7 +8,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.checkers.entries import TAKES_EFFECT
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.checkers.verdict import CheckCount, TimedEvent
 from ipchain.names import Height, Micros
 from ipchain.scenario.model import Scenario
@@ -62,7 +62,7 @@ class OneTitle:
             return
         assert type(event) is OnLedger
         ledger_event = event.seen
-        if type(ledger_event) is EntryExecuted and ledger_event.outcome in TAKES_EFFECT:
+        if type(ledger_event) is EntryExecuted and ledger_event.outcome in EFFECTIVE_OUTCOMES:
             self._check_entry(now, event, ledger_event)
         elif type(ledger_event) is ItemsKept and "/" in ledger_event.right:
             # A division, named "parent/...". Only the ledger that divided the right writes its first items.
@@ -143,11 +143,11 @@ class OneTitle:
         if claims_title != has_title:
             key = "none" if has_title else _classify_duplicate(title)
             facts = {"right": event.right, "ledger": event.ledger, "holder": title.holder, "at": now}
-            self.tally.break_(now, f"one-title.{key}", (event.office,), (title.since, (now, event)), **facts)
+            self.tally.record_violation(now, f"one-title.{key}", (event.office,), (title.since, (now, event)), **facts)
 
     def _report(self, now: Micros, key: str, event: OnLedger, right: str, title: _Title) -> None:
         facts = {"right": right, "ledger": event.ledger, "holder": title.holder, "at": now}
-        self.tally.break_(now, f"one-title.{key}", (event.seen.office,), (title.since, (now, event)), **facts)
+        self.tally.record_violation(now, f"one-title.{key}", (event.seen.office,), (title.since, (now, event)), **facts)
 
 
 def _classify_duplicate(title: _Title) -> str:

@@ -11,9 +11,9 @@ A right with two titles violates `one-title`, and is not compared here.
 from typing import Final
 
 from ipchain.checkers.verdict import CheckCount, Guarantee, observation_sentence
-from ipchain.metrics.news import Spread
+from ipchain.metrics.news import ChangePropagation
 from ipchain.names import Height, Micros
-from ipchain.rights.record_items import shared_as
+from ipchain.rights.record_items import get_share_group
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.trace import Event, FaultBegan, FaultEnded, ItemsCopied, ItemsKept, MembersBelieved, OnLedger, RecordShown
@@ -28,7 +28,7 @@ class SameRecord:
     def __init__(self, scenario: Scenario, delivery: Guarantee) -> None:
         self.tally = CheckCount()
         self._links = {link.id: link for link in scenario.links}
-        self._spread = Spread(scenario)
+        self._spread = ChangePropagation(scenario)
         self._delivery = delivery
         self._final_records: dict[tuple[str, str], RecordShown] = {}
         self._heights: dict[tuple[str, str], Height] = {}
@@ -60,7 +60,7 @@ class SameRecord:
         is_stale = any(version < versions.get(key, 0) for key, version in update.newer)
         if is_out_of_order or (is_stale and update.link not in self._reopened_links):
             facts = {"right": update.right, "ledger": event.ledger, "at": now}
-            self.tally.break_(now, "same-record.stale", (update.office,), ((now, event),), **facts)
+            self.tally.record_violation(now, "same-record.stale", (update.office,), ((now, event),), **facts)
         self._last_update[stream] = update.number
 
     def _list_published(self) -> list[tuple[str, str]]:
@@ -89,13 +89,13 @@ class SameRecord:
                 facts = {"right": right, "first": link.between[0], "second": link.between[1], "what": differences}
                 offices = tuple(record.office for record in records)
                 evidence = tuple((end, record) for record in records)
-                self.tally.break_(end, "same-record.differ", offices, evidence, **facts)
+                self.tally.record_violation(end, "same-record.differ", offices, evidence, **facts)
 
     def _find_differences(self, right: str, link: LedgerLink, records: list[RecordShown]) -> list[str]:
         """List the categories of items, among those that the link shares, in which the two ledgers differ."""
         first_versions, second_versions = (self._spread.held.get((ledger, right), {}) for ledger in link.between)
         differing_versions = first_versions.items() ^ second_versions.items()
-        categories = {shared_as(key[0]) for key, _ in differing_versions if key[0] != "filing"}
+        categories = {get_share_group(key[0]) for key, _ in differing_versions if key[0] != "filing"}
 
         if len(records) == len(link.between):
             row_categories = {category for category, _ in set(records[0].rows) ^ set(records[1].rows)}

@@ -6,37 +6,41 @@ from typing import Literal
 
 from ipchain.checkers.cross_ledger.following import FitsChecker
 from ipchain.checkers.cross_ledger.identities import RegistryLimit
-from ipchain.checkers.cross_ledger.links import OVER_LEDGERS
+from ipchain.checkers.cross_ledger.links import CROSS_LEDGER_GUARANTEES
 from ipchain.checkers.expectations.law_expectations import ConfidentialChecker
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
-from ipchain.checkers.guarantees import GuaranteeChecker, when_of
+from ipchain.checkers.guarantees import GuaranteeChecker, build_window
 from ipchain.checkers.verdict import Checker, Finding, Verdict, observation_sentence
-from ipchain.metrics.packets import gauge_of
-from ipchain.scenario.completing.guarantees import is_within_fault_bound, links_promise
+from ipchain.metrics.packets import build_link_metric_fold
+from ipchain.scenario.completing.guarantees import are_links_within_fault_bound, is_within_fault_bound
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import is_judged_on, ledgers_of, link_guarantees
+from ipchain.scenario.parts import is_judged_on, list_link_guarantees, split_by_ledger
 from ipchain.scenario.sections.expectations import Always, Expectation, Limit
 from ipchain.scenario.sections.following import Fits
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.metric_words import REGISTRY_METRICS
 
 
-def checkers_over_ledgers(scenario: Scenario) -> tuple[Checker, ...]:
+def build_cross_ledger_checkers(scenario: Scenario) -> tuple[Checker, ...]:
     """Build a checker for each expectation that no single ledger checks, then for the remaining built-in guarantees."""
     expectations = [expectation for expectation in scenario.expect if _spans_ledgers(expectation, scenario)]
     requested_guarantees = {
         expectation.check.guarantee
         for expectation in expectations
-        if isinstance(expectation.check, Always) and when_of(expectation).is_always
+        if isinstance(expectation.check, Always) and build_window(expectation).is_always
     }
-    checkers = [checker_over_ledgers(expectation, scenario) for expectation in expectations]
+    checkers = [build_cross_ledger_checker(expectation, scenario) for expectation in expectations]
 
     # A link is only as safe as the ledgers at its ends, and as its signers.
-    is_guaranteed = all(map(is_within_fault_bound, ledgers_of(scenario))) and links_promise(scenario)
+    is_guaranteed = all(map(is_within_fault_bound, split_by_ledger(scenario))) and are_links_within_fault_bound(
+        scenario
+    )
     severity: Literal["must", "should"] = "must" if is_guaranteed else "should"
-    built_in = [name for name in link_guarantees(scenario) if scenario.built_in and name not in requested_guarantees]
-    checkers.extend(GuaranteeChecker(OVER_LEDGERS[name](scenario), severity=severity) for name in built_in)
+    built_in = [
+        name for name in list_link_guarantees(scenario) if scenario.built_in and name not in requested_guarantees
+    ]
+    checkers.extend(GuaranteeChecker(CROSS_LEDGER_GUARANTEES[name](scenario), severity=severity) for name in built_in)
     return tuple(checkers)
 
 
@@ -44,11 +48,11 @@ def _spans_ledgers(expectation: Expectation, scenario: Scenario) -> bool:
     return not any(is_judged_on(expectation, ledger.name) for ledger in scenario.ledgers)
 
 
-def checker_over_ledgers(expectation: Expectation, scenario: Scenario) -> Checker:
+def build_cross_ledger_checker(expectation: Expectation, scenario: Scenario) -> Checker:
     """Build the checker of an expectation that no single ledger checks."""
     check = expectation.check
     if isinstance(check, Always):
-        return GuaranteeChecker(OVER_LEDGERS[check.guarantee](scenario), expectation)
+        return GuaranteeChecker(CROSS_LEDGER_GUARANTEES[check.guarantee](scenario), expectation)
     if isinstance(check, ReadBy):
         return ConfidentialChecker(expectation)
     if isinstance(check, Fits):
@@ -56,11 +60,11 @@ def checker_over_ledgers(expectation: Expectation, scenario: Scenario) -> Checke
     if isinstance(check, Limit) and check.metric in REGISTRY_METRICS:
         return RegistryLimit(expectation, scenario)
     if isinstance(check, Limit):
-        return LimitChecker(expectation, gauge_of(check.metric, scenario))
+        return LimitChecker(expectation, build_link_metric_fold(check.metric, scenario))
     return OutcomeChecker(expectation)
 
 
-def joined_verdicts(
+def merge_ledger_verdicts(
     scenario: Scenario, cross_ledger_verdicts: Sequence[Verdict], verdicts_by_ledger: Mapping[str, Sequence[Verdict]]
 ) -> tuple[Verdict, ...]:
     """Merge the verdicts into one per check: expectations in file order, then built-in guarantees.

@@ -16,12 +16,12 @@ from ipchain.checkers.verdict import (
     Finding,
     TimedEvent,
     Verdict,
+    build_untested_result,
+    build_verdict,
     observation_sentence,
-    untested,
-    verdict_on,
 )
 from ipchain.names import Micros, OfficeId
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.sections.expectations import AtEnd, Expectation
 from ipchain.trace import Event, ItemsShown, LastDayShown, LedgerShown, RegisterShown, RunEnded
 
@@ -42,7 +42,7 @@ class AtEndChecker:
     )
     watches: Final[tuple[type[Event], ...]] = (LedgerShown, RegisterShown, ItemsShown, LastDayShown, RunEnded)
 
-    def __init__(self, expectation: Expectation, names: Names) -> None:
+    def __init__(self, expectation: Expectation, names: DisplayNames) -> None:
         assert isinstance(expectation.check, AtEnd)
         self.id = expectation.id
         self._expectation = expectation
@@ -73,7 +73,7 @@ class AtEndChecker:
     def verdict(self, end: Micros) -> Verdict:
         """Compare the final state with the expected one."""
         result = self._check_office_state(end) if self._check.office is not None else self._check_right(end)
-        return verdict_on(self._expectation, result)
+        return build_verdict(self._expectation, result)
 
     def _check_office_state(self, end: Micros) -> CheckResult:
         office = self._check.office
@@ -95,7 +95,7 @@ class AtEndChecker:
             return self._report_cut_short(end)
         stopped = tuple(office for office in check.at_offices if self._is_stopped(office))
         if len(stopped) == len(check.at_offices):
-            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
+            return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
 
         failing_offices: list[OfficeId] = []
         evidence: list[TimedEvent] = []
@@ -117,9 +117,9 @@ class AtEndChecker:
                 Finding.DOES_NOT_HOLD, observed, checks, end, tuple(failing_offices), tuple(evidence[:3])
             )
         if stopped:
-            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
+            return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
         if unknown:
-            return untested(observation_sentence("at_end.unknown", offices=tuple(sorted(unknown))))
+            return build_untested_result(observation_sentence("at_end.unknown", offices=tuple(sorted(unknown))))
         return CheckResult(Finding.HOLDS, observation_sentence("observed:at_end.right", checks=checks), checks)
 
     def _find_differences(self, office: OfficeId, unknown: set[OfficeId]) -> tuple[str, ...]:
@@ -254,4 +254,6 @@ class AtEndChecker:
         return record is None or not record[1].up
 
     def _report_cut_short(self, end: Micros) -> CheckResult:
-        return untested(observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
+        return build_untested_result(
+            observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+        )

@@ -7,16 +7,16 @@ without a result does not hold.
 
 from typing import Final
 
-from ipchain.checkers.guarantees import when_of
+from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.timeline import Timeline
 from ipchain.checkers.verdict import (
     CheckResult,
     Finding,
     TimedEvent,
     Verdict,
+    build_untested_result,
+    build_verdict,
     observation_sentence,
-    untested,
-    verdict_on,
 )
 from ipchain.names import Micros
 from ipchain.scenario.sections.expectations import Decision, Expectation
@@ -38,7 +38,7 @@ class DecisionChecker:
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._window = when_of(expectation)
+        self._window = build_window(expectation)
         self._timeline = Timeline()
         self._decided: TimedEvent | None = None
         self._refused: TimedEvent | None = None
@@ -64,7 +64,7 @@ class DecisionChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the motion's result with the expected one."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         timeline = self._timeline
@@ -72,7 +72,7 @@ class DecisionChecker:
         missing = timeline.missing(self._window)
         due_at = timeline.began(proposal)
         if missing or due_at is None:
-            return untested(observation_sentence("never-happened", name=missing or proposal))
+            return build_untested_result(observation_sentence("never-happened", name=missing or proposal))
         if self._refused is not None:
             refused_at, refusal = self._refused
             assert isinstance(refusal, StepDecided)
@@ -105,13 +105,13 @@ class DecisionChecker:
 
     def _evaluate_undecided(self, end: Micros, deadline: Micros | None, closes_at: Micros) -> CheckResult:
         if deadline is None and not self._timeline.completed:
-            return untested(
+            return build_untested_result(
                 observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
             )
         if deadline is not None and end < deadline:
-            return untested(observation_sentence("too-early", end=end))
+            return build_untested_result(observation_sentence("too-early", end=end))
         if deadline is None and end <= closes_at:
-            return untested(observation_sentence("observed:decision.open", end=end, closes_at=closes_at))
+            return build_untested_result(observation_sentence("observed:decision.open", end=end, closes_at=closes_at))
         failed_at = end if deadline is None else deadline
         return CheckResult(
             Finding.DOES_NOT_HOLD, observation_sentence("observed:decision.none", at=failed_at), first_bad_at=failed_at

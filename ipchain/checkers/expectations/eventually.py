@@ -18,21 +18,21 @@ new leader must stay until `within` is over or its turn ends.
 from collections.abc import Collection, Sequence
 from typing import Final
 
-from ipchain.checkers.entries import TAKES_EFFECT
-from ipchain.checkers.guarantees import when_of
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
+from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.ledger.ledgers import SameLedger
-from ipchain.checkers.ledger.liveness import BOUND_US
+from ipchain.checkers.ledger.liveness import RECOVERY_BOUND_US
 from ipchain.checkers.timeline import Heights, Timeline
 from ipchain.checkers.verdict import (
     CheckResult,
     Finding,
-    FirstBreak,
+    FirstViolation,
     Handlers,
     TimedEvent,
     Verdict,
+    build_untested_result,
+    build_verdict,
     observation_sentence,
-    untested,
-    verdict_on,
 )
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.metric import BulkFold, Folds
@@ -42,11 +42,11 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, FaultEnded, OfficeStarted, StoreOpened
 from ipchain.trace.events import NEW_STORE, EvidenceHeld
 
-Reached = tuple[Micros | None, tuple[OfficeId, ...]]
+Attainment = tuple[Micros | None, tuple[OfficeId, ...]]
 """When the condition became true (None: never), and the offices that met it last or that still do not meet it."""
 
 
-class Course(Timeline):
+class DisturbanceTimeline(Timeline):
     """A timeline that also records when a fault began or an office got a new store, and when a fault ended."""
 
     __slots__ = ("disturbed_at", "healed_at", "targets")
@@ -71,7 +71,7 @@ class Course(Timeline):
             self.disturbed_at.append(now)
 
 
-class Ledgers(BulkFold):
+class LedgerHistory(BulkFold):
     """The heights and blocks of all offices."""
 
     __slots__ = ("_forks", "_records", "heights")
@@ -80,7 +80,7 @@ class Ledgers(BulkFold):
     def __init__(self) -> None:
         self.heights = Heights()
         self._records: list[TimedEvent] = []
-        self._forks: dict[frozenset[OfficeId], FirstBreak | None] = {}
+        self._forks: dict[frozenset[OfficeId], FirstViolation | None] = {}
 
     def read(self, records: Sequence[TimedEvent]) -> None:
         """Record a batch of committed blocks and office starts."""
@@ -90,7 +90,7 @@ class Ledgers(BulkFold):
             assert type(event) is BlockCommitted or type(event) is OfficeStarted
             self.heights.observe(now, event)
 
-    def fork(self, offices: Collection[OfficeId]) -> FirstBreak | None:
+    def fork(self, offices: Collection[OfficeId]) -> FirstViolation | None:
         """Find the first two blocks of these offices that differ at one height. Return None if there is no fork."""
         office_set = frozenset(offices)
         if office_set not in self._forks:
@@ -118,13 +118,13 @@ class EventuallyChecker:
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._window = when_of(expectation)
+        self._window = build_window(expectation)
 
         condition = self._check.what
         private_folds = Folds()
         folds = folds or private_folds
-        self._timeline = folds.of(Course)
-        self._ledgers = folds.of(Ledgers) if condition in {"same_ledger", "entry"} else Ledgers()
+        self._timeline = folds.of(DisturbanceTimeline)
+        self._ledgers = folds.of(LedgerHistory) if condition in {"same_ledger", "entry"} else LedgerHistory()
         self._heights = self._ledgers.heights
         self._leadership = folds.of(Leadership) if condition == "leader" else Leadership()
         self._evidence_since: dict[OfficeId, Micros] = {}
@@ -151,21 +151,21 @@ class EventuallyChecker:
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.reference == self._check.entry and self._entry is None:
-            if event.outcome in TAKES_EFFECT:
+            if event.outcome in EFFECTIVE_OUTCOMES:
                 self._entry = (now, event)
             elif self._refused is None and event.outcome != "repeated":
                 self._refused = (now, event)
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the time at which the condition became true with the deadline."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check = self._check
         missing = self._timeline.missing(self._window)
         start = None if missing else self._find_start()
         if start is None:
-            return untested(observation_sentence("never-happened", name=missing or check.entry))
+            return build_untested_result(observation_sentence("never-happened", name=missing or check.entry))
         if fork := self._ledgers.fork(check.offices):
             return CheckResult(Finding.DOES_NOT_HOLD, fork.observed, 1, fork.at, fork.offices, fork.evidence)
         if check.what == "entry" and self._entry is None and self._refused is not None:
@@ -173,8 +173,8 @@ class EventuallyChecker:
             assert isinstance(refusal, EntryExecuted)
             observed = observation_sentence("observed:eventually.refused", reason=refusal.reason, at=refused_at)
             return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, refused_at, (refusal.office,), (self._refused,))
-        if check.what == "same_ledger" and not self._heights.greatest_at(end):
-            return untested(observation_sentence("never-committed"))
+        if check.what == "same_ledger" and not self._heights.find_max_height(end):
+            return build_untested_result(observation_sentence("never-committed"))
 
         reached_at, offices = self._find_when_true(start, end)
         within = self._expectation.within_us
@@ -183,10 +183,10 @@ class EventuallyChecker:
             success = CheckResult(Finding.HOLDS, self._describe_attainment(reached_at, start), len(check.offices))
             return self._check_keeps_up(start, reached_at, end) or success
         if deadline is not None and end < deadline:
-            return untested(observation_sentence("too-early", end=end))
+            return build_untested_result(observation_sentence("too-early", end=end))
         if deadline is None and not self._timeline.completed:
             reason = self._timeline.ended_why or "interrupted"
-            return untested(observation_sentence("run.cut-short", why=reason, end=end))
+            return build_untested_result(observation_sentence("run.cut-short", why=reason, end=end))
 
         if reached_at is not None:
             observed = self._describe_attainment(reached_at, start)
@@ -205,10 +205,10 @@ class EventuallyChecker:
         if self._check.what == "entry":
             return self._timeline.began(self._check.entry)
         if self._check.what == "same_ledger":
-            return self._timeline.last_fault_end() or 0
+            return self._timeline.find_last_fault_end() or 0
         return 0
 
-    def _find_when_true(self, start: Micros, end: Micros) -> Reached:
+    def _find_when_true(self, start: Micros, end: Micros) -> Attainment:
         """Find the first time from `start` on at which the condition was true and stayed so."""
         if self._check.what == "leader":
             return self._find_when_led(start, end)
@@ -216,7 +216,7 @@ class EventuallyChecker:
             return self._find_when_proven(start)
 
         if self._check.what == "same_ledger":
-            height = max(1, *(self._heights.of_office(office, start) for office in self._check.offices))
+            height = max(1, *(self._heights.find_office_height(office, start) for office in self._check.offices))
         elif self._entry is not None:
             _, entry = self._entry
             assert isinstance(entry, EntryExecuted)
@@ -243,13 +243,15 @@ class EventuallyChecker:
     def _check_keeps_up(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
         """Return a failure of `same_ledger` if an office agreed at first but then fell behind; otherwise None."""
         calm_end = self._find_calm_end(start, reached_at, end)
-        reference_time = calm_end - (self._expectation.within_us or BOUND_US)
+        reference_time = calm_end - (self._expectation.within_us or RECOVERY_BOUND_US)
         if self._check.what != "same_ledger" or reference_time < reached_at:
             return None
 
         offices = self._check.offices
-        height = max(self._heights.of_office(office, reference_time) for office in offices)
-        lagging = tuple(sorted(office for office in offices if self._heights.of_office(office, calm_end) < height))
+        height = max(self._heights.find_office_height(office, reference_time) for office in offices)
+        lagging = tuple(
+            sorted(office for office in offices if self._heights.find_office_height(office, calm_end) < height)
+        )
         if not lagging:
             return None
         observed = observation_sentence(
@@ -257,9 +259,9 @@ class EventuallyChecker:
         )
         return CheckResult(Finding.DOES_NOT_HOLD, observed, len(offices), calm_end, lagging)
 
-    def _find_when_all_reach(self, height: int, start: Micros, until: Micros) -> Reached:
+    def _find_when_all_reach(self, height: int, start: Micros, until: Micros) -> Attainment:
         """Find when all offices reached this height without losing it again by `until`."""
-        times = {office: self._heights.reached_at(office, height, until) for office in self._check.offices}
+        times = {office: self._heights.find_time_reached(office, height, until) for office in self._check.offices}
         lagging = tuple(sorted(office for office, time in times.items() if time is None))
         if lagging:
             return None, lagging
@@ -268,7 +270,7 @@ class EventuallyChecker:
         last_offices = tuple(sorted(office for office, time in times.items() if time == last_time))
         return max(last_time, start), last_offices
 
-    def _find_when_proven(self, start: Micros) -> Reached:
+    def _find_when_proven(self, start: Micros) -> Attainment:
         """Find when the required number of offices held the evidence."""
         check = self._check
         holders = sorted((time, office) for office, time in self._evidence_since.items() if office in check.offices)
@@ -277,7 +279,7 @@ class EventuallyChecker:
         proven_at, last_office = holders[check.least - 1]
         return max(proven_at, start), (last_office,)
 
-    def _find_when_led(self, start: Micros, end: Micros) -> Reached:
+    def _find_when_led(self, start: Micros, end: Micros) -> Attainment:
         """Find when one of the offices became a leader that lasted, as the module's docstring defines it."""
         deadline = start + (self._expectation.within_us or 0)
         fault_targets: tuple[OfficeId, ...] = ()

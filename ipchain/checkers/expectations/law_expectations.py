@@ -13,27 +13,27 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.checkers.timeline import Ending, Timeline
+from ipchain.checkers.timeline import RunEnding, Timeline
 from ipchain.checkers.verdict import (
     CheckResult,
     Finding,
     TimedEvent,
     Verdict,
+    build_untested_result,
+    build_verdict,
     observation_sentence,
-    untested,
-    verdict_on,
 )
-from ipchain.metrics.deals import Deals, DealSeen
+from ipchain.metrics.deals import Deals, DealStatus
 from ipchain.metrics.flaws import Flaws
-from ipchain.metrics.legal_effect import LegalEffects, ShownEffect
+from ipchain.metrics.legal_effect import LegalEffects, ReportedEffect
 from ipchain.names import Micros, OfficeId
-from ipchain.rights.legal_effect import flawed, graver
+from ipchain.rights.legal_effect import build_flawed_effect, choose_decisive_flaw
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import share_text
+from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
 from ipchain.scenario.sections.steps import License, Register, Step
-from ipchain.sentences.amounts import in_currency
+from ipchain.sentences.amounts import format_currency_amount
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     ContentsTried,
@@ -52,14 +52,14 @@ class ConfidentialChecker:
     """Checks who can read a confidential text. Every office tries at the end; only the named ones may succeed."""
 
     __slots__ = ("_attempts", "_check", "_ending", "_expectation", "_is_deposit", "_possible_readers", "id")
-    watches: Final[tuple[type[Event], ...]] = (ContentsTried, DepositShown, *Ending.watches)
+    watches: Final[tuple[type[Event], ...]] = (ContentsTried, DepositShown, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation) -> None:
         assert isinstance(expectation.check, ReadBy)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._ending = Ending()
+        self._ending = RunEnding()
         self._is_deposit = False
         self._possible_readers = set(self._check.readers)
         """The offices that should read it, or were given a deposit. If one is stopped, the check is not tested."""
@@ -80,10 +80,10 @@ class ConfidentialChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the actual readers with the expected ones."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.cut_short(end):
+        if cut_short := self._ending.check_completed(end):
             return cut_short
 
         checks = len(self._attempts)
@@ -92,14 +92,14 @@ class ConfidentialChecker:
             sentence = observation_sentence("observed:confidential.otherwise", what=tuple(mismatches.values()))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, checks, end, tuple(mismatches), evidence)
         if stopped := tuple(sorted(self._possible_readers.intersection(self._ending.stopped))):
-            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
+            return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
 
         if non_readers := tuple(office for office in self._attempts if office not in self._check.readers):
             sentence = observation_sentence("observed:confidential", readers=self._check.readers, others=non_readers)
             return CheckResult(Finding.HOLDS, sentence, checks)
         if self._is_deposit:
             return CheckResult(Finding.HOLDS, observation_sentence("observed:confidential.all"), checks)
-        return untested(observation_sentence("confidential.nobody-else", step=self._check.step))
+        return build_untested_result(observation_sentence("confidential.nobody-else", step=self._check.step))
 
     def _find_mismatches(self) -> Iterator[tuple[OfficeId, Sentence]]:
         """Yield the offices that can read the text but should not, and those that should but cannot."""
@@ -139,15 +139,15 @@ class DealChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the deal's ending with the expected one."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         deal = self._deals.seen(self._check.deal)
         if deal is None:
-            return untested(observation_sentence("never-happened", name=self._check.deal))
+            return build_untested_result(observation_sentence("never-happened", name=self._check.deal))
         if deal.ending == "open":
             if not self._timeline.completed:
-                return untested(
+                return build_untested_result(
                     observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
                 )
             undecided_steps = tuple(step for step, outcome, _ in deal.steps if not outcome)
@@ -168,7 +168,7 @@ class DealChecker:
         )
 
     @staticmethod
-    def _describe(deal: DealSeen) -> str:
+    def _describe(deal: DealStatus) -> str:
         final_steps = tuple(step for step, outcome, _ in deal.steps if outcome == "final")
         refused_steps = tuple(
             observation_sentence("deal.because", step=step, reason=reason)
@@ -185,7 +185,7 @@ class LegalEffectChecker:
 
     __slots__ = ("_check", "_effects", "_ending", "_expectation", "_flaws", "_records", "id")
     watches: Final[tuple[type[Event], ...]] = tuple(
-        dict.fromkeys((*LegalEffects.watches, *Flaws.watches, *Ending.watches))
+        dict.fromkeys((*LegalEffects.watches, *Flaws.watches, *RunEnding.watches))
     )
 
     def __init__(self, expectation: Expectation, steps: Iterable[Step] = (), law: str = "") -> None:
@@ -196,32 +196,32 @@ class LegalEffectChecker:
         self._expectation = expectation
         self._check = expectation.check
         self._effects = LegalEffects()
-        self._ending = Ending()
+        self._ending = RunEnding()
         self._records: dict[OfficeId, TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the reported effects and the stopped offices."""
-        if type(event) in Ending.watches:
+        if type(event) in RunEnding.watches:
             self._ending.observe(now, event)
             return
 
         if type(event) is EffectShown and event.act == self._check.step:
             self._records[event.office] = (now, event)
-            if flaw := graver(self._flaws.by_step().get(event.act, ""), event.reason):
-                event = replace(event, has_effect=flawed(flaw).has_effect, since="", reason=flaw)
+            if flaw := choose_decisive_flaw(self._flaws.by_step().get(event.act, ""), event.reason):
+                event = replace(event, has_effect=build_flawed_effect(flaw).has_effect, since="", reason=flaw)
         self._flaws.observe(now, event)
         self._effects.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the reported effects with the expected ones."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.cut_short(end):
+        if cut_short := self._ending.check_completed(end):
             return cut_short
         effects = {effect.shown.office: effect for effect in self._effects.of(self._check.step)}
         if not effects:
-            return untested(observation_sentence("legal_effect.nobody-spoke", step=self._check.step))
+            return build_untested_result(observation_sentence("legal_effect.nobody-spoke", step=self._check.step))
 
         mismatches = dict(self._find_mismatches(effects))
         failures = list(mismatches.values())
@@ -235,10 +235,10 @@ class LegalEffectChecker:
 
         stopped = tuple(self._ending.stopped)
         if stopped and (self._check.coverage is not None or set(stopped) & set(self._list_named_offices())):
-            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
+            return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
         return CheckResult(Finding.HOLDS, self._describe_effects(effects), len(effects))
 
-    def _describe_effects(self, effects: dict[OfficeId, ShownEffect]) -> Sentence:
+    def _describe_effects(self, effects: dict[OfficeId, ReportedEffect]) -> Sentence:
         coverage = self._effects.coverage(self._check.step)
         assert coverage is not None, self._check
         groups = (("has", coverage.has), ("has-not", coverage.has_not), ("unknown", coverage.unknown))
@@ -251,7 +251,7 @@ class LegalEffectChecker:
         check = self._check
         return (*check.has, *check.has_not, *check.unknown, *(office for office, _ in check.gap_days))
 
-    def _find_mismatches(self, effects: dict[OfficeId, ShownEffect]) -> Iterator[tuple[OfficeId, Sentence]]:
+    def _find_mismatches(self, effects: dict[OfficeId, ReportedEffect]) -> Iterator[tuple[OfficeId, Sentence]]:
         """Yield the named offices that are running and do not report the expected effect or gap."""
         check = self._check
         expected_answers = {
@@ -284,11 +284,14 @@ class LegalEffectChecker:
         if expected_share is None or coverage is None or self._ending.stopped or coverage.share == expected_share:
             return None
         return observation_sentence(
-            "legal_effect.coverage", share=share_text(coverage.share), has=len(coverage.has), of=coverage.addressed
+            "legal_effect.coverage",
+            share=format_exact_share(coverage.share),
+            has=len(coverage.has),
+            of=coverage.addressed,
         )
 
 
-def _describe_answer(office: OfficeId, effect: ShownEffect) -> Sentence:
+def _describe_answer(office: OfficeId, effect: ReportedEffect) -> Sentence:
     report = effect.shown
     return observation_sentence("legal_effect.answer", office=office, answer=report.has_effect, why=report.reason)
 
@@ -297,14 +300,14 @@ class RankChecker:
     """Checks the day from which a right ranks in one register (`RankShown`)."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_office", "_reports", "id")
-    watches: Final[tuple[type[Event], ...]] = (RankShown, EntryExecuted, *Ending.watches)
+    watches: Final[tuple[type[Event], ...]] = (RankShown, EntryExecuted, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation) -> None:
         assert isinstance(expectation.check, RanksFrom)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._ending = Ending()
+        self._ending = RunEnding()
         self._office = self._check.at_office
         self._reports: dict[OfficeId, tuple[Micros, RankShown]] = {}
 
@@ -321,14 +324,14 @@ class RankChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the day with the expected one."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.cut_short(end):
+        if cut_short := self._ending.check_completed(end):
             return cut_short
         office = self._office or next(iter(self._reports), None)  # an imported right has no filing
         if office in self._ending.stopped:
-            return untested(observation_sentence("observed:at_end.stopped", offices=(office,)))
+            return build_untested_result(observation_sentence("observed:at_end.stopped", offices=(office,)))
         if office is None or office not in self._reports:
             return CheckResult(Finding.DOES_NOT_HOLD, observation_sentence("observed:ranks_from.nowhere"), 1, end)
 
@@ -346,14 +349,14 @@ class OwedChecker:
     """Checks what one party owes another party or an office, summed over the registers (`DutyShown`)."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_registers", "_reports", "id")
-    watches: Final[tuple[type[Event], ...]] = (DutyShown, *Ending.watches)
+    watches: Final[tuple[type[Event], ...]] = (DutyShown, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation, steps: Iterable[Step]) -> None:
         assert isinstance(expectation.check, Owed)
         self.id = expectation.id
         self._expectation = expectation
         self._check = check = expectation.check
-        self._ending = Ending()
+        self._ending = RunEnding()
         licences = (step.act for step in steps if isinstance(step.act, License) and step.act.royalty)
         self._registers = {check.to, *(licence.at_office for licence in licences if licence.licensee == check.by)}
         self._reports: list[tuple[Micros, DutyShown]] = []
@@ -370,24 +373,24 @@ class OwedChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the sum with the expected amount."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.cut_short(end):
+        if cut_short := self._ending.check_completed(end):
             return cut_short
         if stopped := tuple(office for office in self._ending.stopped if office in self._registers):
-            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
+            return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
 
         expected = self._check.exactly
         sums = {expected.currency: 0}
         for _, duty in self._reports:
             amount = dict(duty.owed)[self._check.to]
             if amount is None:
-                return untested(observation_sentence("owed.unknown", office=duty.office))
+                return build_untested_result(observation_sentence("owed.unknown", office=duty.office))
             sums[duty.currency] = sums.get(duty.currency, 0) + amount
 
         totals = {currency: amount for currency, amount in sums.items() if amount or currency == expected.currency}
-        amounts = tuple(in_currency(amount, currency) for currency, amount in totals.items())
+        amounts = tuple(format_currency_amount(amount, currency) for currency, amount in totals.items())
         sentence = observation_sentence("observed:owed", amounts=amounts)
         checks = max(len(self._reports), 1)
         evidence = tuple(self._reports[:3])
@@ -400,14 +403,14 @@ class SettlesChecker:
     """Checks after how many days a right's status is settled at each office, or that it is open (`LifeShown`)."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_histories", "id")
-    watches: Final[tuple[type[Event], ...]] = (LifeShown, *Ending.watches)
+    watches: Final[tuple[type[Event], ...]] = (LifeShown, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation) -> None:
         assert isinstance(expectation.check, Settles)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._ending = Ending()
+        self._ending = RunEnding()
         self._histories: dict[OfficeId, TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -420,10 +423,10 @@ class SettlesChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the days until settlement with the expected ones."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.cut_short(end):
+        if cut_short := self._ending.check_completed(end):
             return cut_short
 
         offices = (*(office for office, _ in self._check.days), *self._check.open_at)
@@ -435,7 +438,7 @@ class SettlesChecker:
 
         stopped = tuple(office for office in offices if office in self._ending.stopped)
         if stopped:
-            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
+            return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
         return CheckResult(Finding.HOLDS, observation_sentence("observed:settles", checks=len(offices)), len(offices))
 
     def _find_mismatches(self) -> Iterator[tuple[OfficeId, Sentence]]:
@@ -459,7 +462,7 @@ class SettlesChecker:
                 yield office, observation_sentence("settles.after", office=office, days=actual_days)
 
 
-def of_unknown_law(check: RanksFrom | Settles, scenario: Scenario) -> tuple[OfficeId, ...]:
+def find_offices_with_unknown_law(check: RanksFrom | Settles, scenario: Scenario) -> tuple[OfficeId, ...]:
     """Find the offices whose law the check depends on, but which have no legal profile."""
     if isinstance(check, Settles):
         offices = {*dict(check.days), *check.open_at}
@@ -488,7 +491,9 @@ class UnknownLawChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Report the expectation as not tested."""
-        return verdict_on(self._expectation, untested(observation_sentence("law-unknown", offices=self._offices)))
+        return build_verdict(
+            self._expectation, build_untested_result(observation_sentence("law-unknown", offices=self._offices))
+        )
 
 
 def _count_days_to_settle(history: LifeShown) -> int | None:

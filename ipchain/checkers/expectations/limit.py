@@ -8,13 +8,21 @@ from collections.abc import Sequence
 from fractions import Fraction
 from functools import partial
 
-from ipchain.checkers.guarantees import when_of
+from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.timeline import Timeline, When, Window
-from ipchain.checkers.verdict import CheckResult, Finding, Handlers, Verdict, observation_sentence, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckResult,
+    Finding,
+    Handlers,
+    Verdict,
+    build_untested_result,
+    build_verdict,
+    observation_sentence,
+)
 from ipchain.metrics.metric import MetricFold
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.amounts import Amount
 from ipchain.trace import Event
 
@@ -30,7 +38,7 @@ class LimitChecker:
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._window = when_of(expectation)
+        self._window = build_window(expectation)
         self._timeline = Timeline()
         self._gauge = gauge
         self._payers = payers
@@ -54,31 +62,33 @@ class LimitChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the statistic with its bounds."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check, timeline = self._check, self._timeline
         missing = timeline.missing(self._window)
         if missing:
-            return untested(observation_sentence("never-happened", name=missing))
+            return build_untested_result(observation_sentence("never-happened", name=missing))
         if not timeline.completed:
-            return untested(observation_sentence("run.cut-short", why=timeline.ended_why or "interrupted", end=end))
+            return build_untested_result(
+                observation_sentence("run.cut-short", why=timeline.ended_why or "interrupted", end=end)
+            )
 
         windows = timeline.windows(self._window, end)
         if not windows:
-            return untested(observation_sentence("limit.no-window"))
+            return build_untested_result(observation_sentence("limit.no-window"))
         value, samples = self._measure(windows, end)
         if value is None and samples:
-            return untested(observation_sentence("limit.too-few", samples=samples, stat=check.stat))
+            return build_untested_result(observation_sentence("limit.too-few", samples=samples, stat=check.stat))
         if value is None:
-            return untested(observation_sentence(f"limit.{ANY_METRIC[check.metric].without_sample}"))
+            return build_untested_result(observation_sentence(f"limit.{ALL_METRICS[check.metric].without_sample}"))
 
         low, high = check.low, check.high
         if check.of_before:  # the bounds are multiples of the value before the window
             baseline = self._measure_baseline(end)
             if baseline is None:
                 name = self._window.during or self._window.after or ""
-                return untested(observation_sentence("limit.no-before", name=name))
+                return build_untested_result(observation_sentence("limit.no-before", name=name))
             low = None if low is None else low * baseline
             high = None if high is None else high * baseline
 
@@ -86,7 +96,7 @@ class LimitChecker:
             "observed:limit", value=self._with_unit(value), bound=self._describe_bounds(low, high), samples=samples
         )
         is_allowed = partial(
-            is_within, low=low, high=high, low_included=check.low_included, high_included=check.high_included
+            is_within_bounds, low=low, high=high, low_included=check.low_included, high_included=check.high_included
         )
         if is_allowed(value):
             return CheckResult(Finding.HOLDS, observed, samples)
@@ -141,10 +151,10 @@ class LimitChecker:
         )
 
     def _with_unit(self, value: Fraction) -> Amount:
-        return Amount(value, ANY_METRIC[self._check.metric].unit)
+        return Amount(value, ALL_METRICS[self._check.metric].unit)
 
 
-def is_within(
+def is_within_bounds(
     value: Fraction, low: Fraction | None, high: Fraction | None, *, low_included: bool, high_included: bool
 ) -> bool:
     """Return whether the value lies between the bounds, compared exactly. None means unbounded."""

@@ -2,16 +2,16 @@
 
 from typing import Final
 
-from ipchain.checkers.guarantees import when_of
+from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.timeline import Timeline
 from ipchain.checkers.verdict import (
     CheckResult,
     Finding,
     TimedEvent,
     Verdict,
+    build_untested_result,
+    build_verdict,
     observation_sentence,
-    untested,
-    verdict_on,
 )
 from ipchain.names import Micros
 from ipchain.scenario.sections.expectations import Expectation, Outcome
@@ -29,7 +29,7 @@ class OutcomeChecker:
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._window = when_of(expectation)
+        self._window = build_window(expectation)
         self._timeline = Timeline()
         self._decided: TimedEvent | None = None
         self._is_in_window = True
@@ -54,7 +54,7 @@ class OutcomeChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the step's outcome with the expected one."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check = self._check
@@ -62,7 +62,7 @@ class OutcomeChecker:
         missing = timeline.missing(self._window)
         due_at = timeline.began(check.step)
         if missing or due_at is None:
-            return untested(observation_sentence("never-happened", name=missing or check.step))
+            return build_untested_result(observation_sentence("never-happened", name=missing or check.step))
 
         anchor = timeline.anchor(self._window)
         start = due_at if anchor is None else anchor
@@ -90,9 +90,9 @@ class OutcomeChecker:
     def _evaluate_undecided(self, end: Micros, deadline: Micros | None) -> CheckResult:
         if deadline is None and not self._timeline.completed:
             reason = self._timeline.ended_why or "interrupted"
-            return untested(observation_sentence("run.cut-short", why=reason, end=end))
+            return build_untested_result(observation_sentence("run.cut-short", why=reason, end=end))
         if deadline is not None and end < deadline:
-            return untested(observation_sentence("too-early", end=end))
+            return build_untested_result(observation_sentence("too-early", end=end))
 
         failed_at = end if deadline is None else deadline
         observed = observation_sentence("observed:outcome.undecided", at=failed_at)

@@ -14,17 +14,22 @@ from ipchain.checkers.verdict import (
     Finding,
     TimedEvent,
     Verdict,
+    build_untested_result,
+    build_verdict,
     observation_sentence,
-    untested,
-    verdict_on,
 )
 from ipchain.consensus.catalogue import MODELS
-from ipchain.governance.amendment import amended, refounded
+from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.motions import Content
 from ipchain.names import Micros
-from ipchain.scenario.describing.vote_forecast import PowerFacts, kinds_by_rule, power_facts, share_behind
+from ipchain.scenario.describing.vote_forecast import (
+    PowerFacts,
+    compute_least_filing_share,
+    compute_power_facts,
+    group_kinds_by_rule,
+)
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation, Power
 from ipchain.scenario.sections.steps import Propose
@@ -57,24 +62,26 @@ class PowerChecker:
             self._end_reason = event.why
         elif type(event) is Refounded and event.step not in self._enacted:
             self._enacted[event.step] = (now, event)
-            self._constitution = refounded(self._constitution, event.members)
+            self._constitution = refound_constitution(self._constitution, event.members)
         elif type(event) is DecisionEnacted and not event.obstacle and event.motion not in self._enacted:
             self._enacted[event.motion] = (now, event)
             if content := self._motions.get(event.motion):  # the motions of a load change nothing
-                self._constitution = amended(self._constitution, content)
+                self._constitution = amend_constitution(self._constitution, content)
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the final voting power with the expectation."""
-        return verdict_on(self._expectation, self._evaluate(end))
+        return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         if self._end_reason != "completed":
-            return untested(observation_sentence("run.cut-short", why=self._end_reason or "interrupted", end=end))
+            return build_untested_result(
+                observation_sentence("run.cut-short", why=self._end_reason or "interrupted", end=end)
+            )
         try:
             results = [self._evaluate_rule(kinds, kind) for kinds, kind in self._list_rules()]
             results.extend(self._evaluate_byzantine_tolerance())
         except GameTooLarge:
-            return untested(observation_sentence("power.too-large"))
+            return build_untested_result(observation_sentence("power.too-large"))
 
         evidence = tuple(self._enacted.values())[-3:]
         if failures := tuple(description for description, is_met in results if not is_met):
@@ -89,14 +96,14 @@ class PowerChecker:
         if kind is not None:
             yield (kind,), kind
             return
-        groups = kinds_by_rule(self._constitution)
+        groups = group_kinds_by_rule(self._constitution)
         for kinds in groups:
             yield kinds if len(groups) > 1 else (), kinds[0]
 
     def _evaluate_rule(self, kinds: tuple[DecisionKind, ...], kind: DecisionKind) -> tuple[str, bool]:
         """Describe the voting power under one rule, and say whether it meets the expectation."""
         check = self._check
-        facts = power_facts(self._constitution, kind)
+        facts = compute_power_facts(self._constitution, kind)
         description = _describe_power(facts)
         is_met = _meets_conditions(facts, check)
 
@@ -104,7 +111,7 @@ class PowerChecker:
             least_share = Amount(facts.least_share, "share")
             description = observation_sentence("power.least", facts=description, share=least_share)
         if check.min_behind is not None:
-            backing_share = share_behind(self._constitution, kind, dict(check.filings))
+            backing_share = compute_least_filing_share(self._constitution, kind, dict(check.filings))
             description = observation_sentence("power.behind", facts=description, share=Amount(backing_share, "share"))
             is_met &= backing_share >= check.min_behind
         if kinds:

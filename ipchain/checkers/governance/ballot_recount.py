@@ -17,12 +17,12 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import astuple
 
-from ipchain.checkers.entries import POSITION_SHIFT, TAKES_EFFECT
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, POSITION_SHIFT
 from ipchain.checkers.verdict import CheckCount, Handlers, observation_sentence
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
-from ipchain.governance.amendment import amended, refounded
-from ipchain.governance.constitution import Constitution, electorate_of
+from ipchain.governance.amendment import amend_constitution, refound_constitution
+from ipchain.governance.constitution import Constitution, build_electorate
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
@@ -40,9 +40,9 @@ from ipchain.governance.motions import (
 )
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.interop.packets import Decision
-from ipchain.interop.proofs import notice_in
+from ipchain.interop.proofs import extract_notice
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.endorsements import REFOUND, Refounding
 from ipchain.sentences.sentence import Sentence
@@ -57,7 +57,7 @@ from ipchain.trace import (
     OfficeStarted,
 )
 
-Cast = Mapping[OfficeId, str]
+Ballots = Mapping[OfficeId, str]
 """The choice of each office that voted."""
 
 MET: Final = "met"
@@ -65,7 +65,7 @@ MISSED: Final = "missed"
 UNDECIDED: Final = "undecided"
 
 
-def result(electorate: Electorate, ballots: Cast) -> str:
+def count_result(electorate: Electorate, ballots: Ballots) -> str:
     """Return `adopted`, `rejected` or `lapsed`, assuming that no more ballots arrive."""
     rule = electorate.rule
     if any(ballots.get(office) == "no" for office in rule.veto):
@@ -73,7 +73,7 @@ def result(electorate: Electorate, ballots: Cast) -> str:
     if rule.present and len(ballots) < rule.present * len(electorate.entitled):
         return "lapsed"
 
-    chamber_results = [stand(electorate, chamber, ballots) for chamber in electorate.chambers]
+    chamber_results = [evaluate_chamber(electorate, chamber, ballots) for chamber in electorate.chambers]
     if MISSED in chamber_results:
         return "rejected"
     if UNDECIDED in chamber_results:
@@ -81,18 +81,18 @@ def result(electorate: Electorate, ballots: Cast) -> str:
     return "adopted"
 
 
-def settled(electorate: Electorate, ballots: Cast) -> str:
+def find_certain_result(electorate: Electorate, ballots: Ballots) -> str:
     """Return the result if no further ballot can change it, and otherwise an empty string."""
     yet_to_vote = [office for office in electorate.entitled if office not in ballots]
     possible_results = {
-        result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "yes")}),
-        result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "no")}),
-        result(electorate, ballots),
+        count_result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "yes")}),
+        count_result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "no")}),
+        count_result(electorate, ballots),
     }
     return possible_results.pop() if len(possible_results) == 1 else ""
 
 
-def stand(electorate: Electorate, chamber: Chamber, ballots: Cast) -> str:
+def evaluate_chamber(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> str:
     """Return whether one chamber has `MET` or `MISSED` its quota, or is `UNDECIDED`."""
     yes_votes = _sum_weights(chamber, ballots, "yes")
     is_quota_of_all = electorate.rule.quota_of == "all"
@@ -109,7 +109,7 @@ def stand(electorate: Electorate, chamber: Chamber, ballots: Cast) -> str:
     return UNDECIDED if _reaches_quota(electorate, chamber, possible_yes_votes, base) else MISSED
 
 
-def _sum_weights(chamber: Chamber, ballots: Cast, choice: str) -> int:
+def _sum_weights(chamber: Chamber, ballots: Ballots, choice: str) -> int:
     """Sum the weighted votes cast for a choice. The empty choice gives the votes not cast."""
     return sum(weight for office, weight in chamber.weights if ballots.get(office, "") == choice)
 
@@ -125,7 +125,7 @@ def _reaches_quota(electorate: Electorate, chamber: Chamber, yes_votes: int, bas
     return yes_votes > quota * base if must_exceed else yes_votes >= quota * base
 
 
-Fact = tuple[object, ...]
+ExpectedEvent = tuple[object, ...]
 """An event as the name of its type followed by its fields, without the office that reports it."""
 
 NEXT_BLOCK: Final = 1
@@ -135,7 +135,7 @@ ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used", *KEY_FAULT
 """Reasons for refusal that do not depend on the entry's content."""
 
 
-class Open(Struct):
+class OpenMotion(Struct):
     """A motion that was opened for voting. `cast` has the ballots so far, and `result` is empty until it is decided."""
 
     content: Content
@@ -152,14 +152,14 @@ class Recount:
 
     def __init__(self, constitution: Constitution) -> None:
         self._constitution = constitution
-        self._motions: dict[str, Open] = {}
+        self._motions: dict[str, OpenMotion] = {}
         self._undecided: dict[str, None] = {}
         self._adopted: list[tuple[str, Content]] = []
         self.suspended: dict[OfficeId, list[tuple[Height, Height | None]]] = {
             office: [(0, None)] for office in constitution.observers
         }
         """The ranges of heights in which an office may not write; None is an open end. Observers are included."""
-        self.facts: list[tuple[Height, Fact]] = []
+        self.facts: list[tuple[Height, ExpectedEvent]] = []
         """The events that the blocks so far imply, each with the height of its block."""
 
     def suspended_since(self, office: OfficeId, height: Height) -> Height | None:
@@ -174,16 +174,16 @@ class Recount:
         if event.outcome == "repeated" or event.reason in ENVELOPE_REASONS:
             return None
         if event.verb == "take":  # `follows-by-its-test` judges whether this ledger should have followed
-            notice = notice_in(transaction_of(event.body).payload)
+            notice = extract_notice(decode_transaction(event.body).payload)
             if isinstance(notice, Decision):
                 self._adopted.append((notice.motion, notice.content))
             return None
         if event.verb == REFOUND and event.outcome == "final":  # `refounded-by-clause` judges whether it was allowed
-            refounding = decode(transaction_of(event.body).payload, Refounding)
+            refounding = decode(decode_transaction(event.body).payload, Refounding)
             self._refound(refounding.members, event.height + NEXT_BLOCK)
 
         act = _try_decode_act(event.body)
-        was_accepted = event.outcome in TAKES_EFFECT
+        was_accepted = event.outcome in EFFECTIVE_OUTCOMES
         if isinstance(act, Motion):
             if not was_accepted:
                 return None
@@ -220,9 +220,9 @@ class Recount:
         return observation_sentence("ballot.name-used") if motion.name in self._motions else None
 
     def _open_motion(self, motion: Motion, event: EntryExecuted, at: Micros) -> None:
-        electorate = electorate_of(self._constitution, motion.kind, at)
+        electorate = build_electorate(self._constitution, motion.kind, at)
         closes_at = at + (motion.open_for_us or electorate.rule.period_us)
-        self._motions[motion.name] = Open(motion.content, electorate, closes_at)
+        self._motions[motion.name] = OpenMotion(motion.content, electorate, closes_at)
         self._undecided[motion.name] = None
 
         weights = [dict(chamber.weights) for chamber in electorate.chambers]
@@ -266,7 +266,7 @@ class Recount:
         self._expect_event(event.height, "BallotTaken", event.height, ballot.motion, event.signer, ballot.choice)
         if motion.result:
             return
-        if certain_result := settled(motion.electorate, motion.cast):
+        if certain_result := find_certain_result(motion.electorate, motion.cast):
             self._decide(ballot.motion, certain_result, event.height, at, "ballots")
 
     # ---- results ---------------------------------------------------------------------------------
@@ -274,7 +274,7 @@ class Recount:
     def _close_if_expired(self, name: str, height: Height, at: Micros) -> None:
         motion = self._motions.get(name)
         if motion is not None and not motion.result and at >= motion.closes_at:
-            self._decide(name, result(motion.electorate, motion.cast), height, motion.closes_at, "time")
+            self._decide(name, count_result(motion.electorate, motion.cast), height, motion.closes_at, "time")
 
     def _decide(self, name: str, outcome: str, height: Height, decided_at: Micros, ended_by: str) -> None:
         motion = self._motions[name]
@@ -299,7 +299,7 @@ class Recount:
         old_constitution = self._constitution
         obstacle = ""
         try:
-            self._constitution = amended(self._constitution, content)
+            self._constitution = amend_constitution(self._constitution, content)
         except GovernanceError:
             obstacle = "amendment-impossible"
 
@@ -320,7 +320,7 @@ class Recount:
     def _refound(self, members: tuple[OfficeId, ...], since: Height) -> None:
         for office in set(self._constitution.observers).intersection(members):
             self._readmit(office, since)
-        self._constitution = refounded(self._constitution, members)
+        self._constitution = refound_constitution(self._constitution, members)
         for office in self._constitution.observers:
             self._suspend(office, since)
 
@@ -340,7 +340,7 @@ class Recount:
 
 def _try_decode_act(body: bytes) -> Act | None:
     try:
-        transaction = transaction_of(body)
+        transaction = decode_transaction(body)
         return decode_act(transaction.kind, transaction.payload)
     except EncodingError:
         return None
@@ -427,7 +427,7 @@ class DecisionsFollowFromBallots:
         elif event.verb == "take" and event.outcome == "final" and not event.right:
             self._on_governance_entry(now, event)
             self._check_may_write(now, event)
-        elif self._recount.suspended and event.verb not in KEY_VERBS and event.outcome in TAKES_EFFECT:
+        elif self._recount.suspended and event.verb not in KEY_VERBS and event.outcome in EFFECTIVE_OUTCOMES:
             self._check_may_write(now, event)
 
     def _on_governance_entry(self, now: Micros, event: EntryExecuted) -> None:
@@ -439,7 +439,7 @@ class DecisionsFollowFromBallots:
         self.tally.checks += 1
         error = self._recount.enter(event, self._ledger_time)
         if error is not None:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "decisions.entry",
                 (event.office,),
@@ -455,7 +455,7 @@ class DecisionsFollowFromBallots:
         self.tally.checks += 1
         since = self._recount.suspended_since(event.signer, event.height)
         if since is not None:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "decisions.suspended-wrote" if since else "decisions.reader-wrote",
                 (event.signer,),
@@ -480,12 +480,12 @@ class DecisionsFollowFromBallots:
         self._reported_counts[office] = index + 1
         expected_events = self._recount.facts
         expected = expected_events[index] if index < len(expected_events) else None
-        reported: Fact = (type(event).__name__, *astuple(event)[1:])
+        reported: ExpectedEvent = (type(event).__name__, *astuple(event)[1:])
         if expected == (block, reported):
             return
 
         key, facts = _describe_difference(event, block, expected)
-        self.tally.break_(now, key, (office,), ((now, event),), at=now, office=office, **facts)
+        self.tally.record_violation(now, key, (office,), ((now, event),), at=now, office=office, **facts)
 
     def _check_none_missing(self, now: Micros, office: OfficeId, height: Height) -> None:
         """Check that the office reported all expected events up to this block."""
@@ -493,7 +493,7 @@ class DecisionsFollowFromBallots:
         expected_events = self._recount.facts
         if index < len(expected_events) and index < self._count_expected_events(height):
             block, (event_name, _, motion, *_) = expected_events[index]
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "decisions.not-shown",
                 (office,),
@@ -527,7 +527,7 @@ class DecisionsFollowFromBallots:
 def _describe_difference(
     event: MotionOpened | BallotTaken | MotionDecided | DecisionEnacted,
     block: Height,
-    expected: tuple[Height, Fact] | None,
+    expected: tuple[Height, ExpectedEvent] | None,
 ) -> tuple[str, dict[str, object]]:
     """Return the sentence key and its values for an event that differs from the recount."""
     event_name = type(event).__name__

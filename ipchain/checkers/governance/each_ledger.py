@@ -17,7 +17,7 @@ from ipchain.checkers.verdict import CheckCount, Guarantee, TimedEvent
 from ipchain.consensus.renumbered import renumbered
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import after_refounding
+from ipchain.scenario.parts import apply_refounding
 from ipchain.trace import (
     BlockCommitted,
     DecisionEnacted,
@@ -84,7 +84,7 @@ class _EntryView:
             yield OfficeStopped(office, 0)
 
 
-def events_of_ledger(records: Sequence[TimedEvent], step: str) -> list[TimedEvent]:
+def select_ledger_events(records: Sequence[TimedEvent], step: str) -> list[TimedEvent]:
     """Select the events of the ledger that this step refounded, including those of the blocks that it kept."""
     refoundings = {event.step: event for _, event in records if isinstance(event, Refounded)}
     path = [refoundings[step]]
@@ -165,14 +165,14 @@ class OnEachLedger:
         if self._subject != "losses":
             return
         if lost := HeldBlocks(self._records).gone():
-            tally.break_(end, "nothing-lost.refounded", (), (), count=len(lost), reference=lost[0].reference)
+            tally.record_violation(end, "nothing-lost.refounded", (), (), count=len(lost), reference=lost[0].reference)
 
     def _begin_ledger(self, event: Refounded) -> None:
         path = self._paths[event.step] = (*self._paths[event.continues], event)
         view: _EntryView | _ProtocolView
         if self._subject == "protocol":
             view = _ProtocolView(event)
-            guarantee = self._build(after_refounding(self._scenario, event.by, event.members))
+            guarantee = self._build(apply_refounding(self._scenario, event.by, event.members))
         else:
             view = _EntryView(path)
             guarantee = self._build(self._scenario)

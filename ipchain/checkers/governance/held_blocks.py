@@ -7,7 +7,7 @@ is a loss, not a fork. Those offices are *left behind*: their blocks are compare
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
-from ipchain.checkers.entries import TAKES_EFFECT
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.checkers.verdict import CheckCount, TimedEvent
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, LedgerShown, OfficeStarted, OfficeStopped, Refounded
@@ -50,7 +50,7 @@ class HeldBlocks:
         if type(event) is BlockCommitted:
             self.blocks.setdefault(event.block, event)
             self._set_head(now, event.office, event.block)
-        elif type(event) is EntryExecuted and event.outcome in TAKES_EFFECT:
+        elif type(event) is EntryExecuted and event.outcome in EFFECTIVE_OUTCOMES:
             self._effective_entries.setdefault(self.heads[event.office], {}).setdefault(event.index, event)
         elif type(event) is OfficeStarted:
             self._stopped.discard(event.office)
@@ -148,7 +148,7 @@ class SameLedgerAfterRefounding:
 
         first_office, second_office = fork.offices
         first_block, second_block = fork.blocks
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             "same-ledger.fork",
             fork.offices,

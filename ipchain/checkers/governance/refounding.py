@@ -12,20 +12,20 @@ Source of the rules: docs/governance.md.
 
 from typing import Final
 
-from ipchain.checkers.consensus.safety import QUORUM
-from ipchain.checkers.consensus.voters import voters_of
-from ipchain.checkers.governance.settings import signers_of
+from ipchain.checkers.consensus.safety import QUORUM_SIZE_BY_MODEL
+from ipchain.checkers.consensus.voters import build_voters
+from ipchain.checkers.governance.settings import find_valid_signers
 from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import decode
 from ipchain.identity.keys import Verifier
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.names import Micros, OfficeId
 from ipchain.office.endorsements import REFOUND, Refounding
-from ipchain.scenario.completing.guarantees import ON_REFOUNDINGS
+from ipchain.scenario.completing.guarantees import REFOUNDED_BY_CLAUSE
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.steps import ENTERS_NOTHING
-from ipchain.scenario_driver.office_keys import simulated_network
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
+from ipchain.scenario_driver.office_keys import format_simulated_network
 from ipchain.trace import (
     BlockCommitted,
     DecisionEnacted,
@@ -43,7 +43,7 @@ from ipchain.trace import (
 class RefoundedByClause:
     """Checks each refounding when its first member switches to it, and its signatures when an office executes it."""
 
-    name: Final = ON_REFOUNDINGS
+    name: Final = REFOUNDED_BY_CLAUSE
     watches: Final = (
         BlockCommitted, DecisionEnacted, EntryExecuted, FaultBegan, KeyChanged, OfficeStarted, OfficeStopped, Refounded,
         Requested,
@@ -54,7 +54,7 @@ class RefoundedByClause:
         self._scenario = scenario
         self._verifier = verifier
         self._clause = scenario.governance.settings.emergency
-        self._voters = voters_of(scenario)
+        self._voters = build_voters(scenario)
         self._last_blocks: dict[OfficeId, tuple[Micros, BlockCommitted]] = {}
         self._keys: dict[OfficeId, set[str | None]] = {}
         self._running: set[OfficeId] = set()
@@ -79,7 +79,7 @@ class RefoundedByClause:
                 self._knows_quorum &= event.kind in {"crash", "upgrade"}
             case KeyChanged(role="event", owner=owner, new=new) if new:
                 self._keys.setdefault(owner, {None}).add(new)
-            case Requested(request=request, verb=verb) if verb not in {*ENTERS_NOTHING, REFOUND}:
+            case Requested(request=request, verb=verb) if verb not in {*VERBS_WITHOUT_ENTRY, REFOUND}:
                 self._pending_requests.setdefault(request, now)
             case EntryExecuted():
                 self._on_entry(now, event)
@@ -100,7 +100,7 @@ class RefoundedByClause:
             hub = consensus.settings.first_leader or min(consensus.members)
             return hub in self._running
 
-        quorum_size = QUORUM.get(consensus.model) or MODELS[consensus.model].quorum
+        quorum_size = QUORUM_SIZE_BY_MODEL.get(consensus.model) or MODELS[consensus.model].quorum
         running_power = self._voters.power_of(self._running.intersection(consensus.members))
         return running_power >= quorum_size(self._voters.power_of(consensus.members))
 
@@ -127,9 +127,9 @@ class RefoundedByClause:
             return
 
         self.tally.checks += 1
-        transaction = transaction_of(event.body)
+        transaction = decode_transaction(event.body)
         act = decode(transaction.payload, Refounding)
-        signers = signers_of(transaction, self._verifier, simulated_network(self._scenario), self._keys)
+        signers = find_valid_signers(transaction, self._verifier, format_simulated_network(self._scenario), self._keys)
         is_signed = self._clause is not None and len(signers.intersection(self._clause.signers)) >= self._clause.needed
 
         refounding = self._refoundings.get(event.reference)
@@ -139,4 +139,4 @@ class RefoundedByClause:
             self._report(now, event, "refounded.unsigned", event.reference)
 
     def _report(self, now: Micros, event: Refounded | EntryExecuted, key: str, step: str, **facts: object) -> None:
-        self.tally.break_(now, key, (event.office,), ((now, event),), at=now, step=step, **facts)
+        self.tally.record_violation(now, key, (event.office,), ((now, event),), at=now, step=step, **facts)

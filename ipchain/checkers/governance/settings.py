@@ -14,18 +14,29 @@ from ipchain.checkers.entries import POSITION_SHIFT
 from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
-from ipchain.governance.settings import SettingsChange, settings_in
-from ipchain.identity.keys import Verifier, signed_with
+from ipchain.governance.settings import SettingsChange, parse_settings_change
+from ipchain.identity.keys import Verifier, is_signed_with_key
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.ledger.transaction import Transaction, endorsements_of, transaction_of
+from ipchain.ledger.transaction import Transaction, decode_transaction, get_endorsements
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.office.endorsements import NOT_ENDORSED, PURPOSE, REFOUND, Refounding, statement
-from ipchain.office.state import act_named
+from ipchain.office.endorsements import (
+    ENDORSEMENT_PURPOSE,
+    NOT_ENDORSED,
+    REFOUND,
+    Refounding,
+    encode_endorsed_statement,
+)
+from ipchain.office.state import find_endorsable_act
 from ipchain.rights import clauses
-from ipchain.rights.law import law_in
-from ipchain.scenario.completing.guarantees import ON_ENDORSEMENTS, ON_SCHEMAS, endorsed_acts, first_schemas
+from ipchain.rights.law import parse_law_version
+from ipchain.scenario.completing.guarantees import (
+    ENDORSED_AS_REQUIRED,
+    SCHEMA_UNDERSTOOD,
+    find_acts_needing_endorsement,
+    find_initial_schemas,
+)
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_keys import simulated_network
+from ipchain.scenario_driver.office_keys import format_simulated_network
 from ipchain.trace import (
     BlockCommitted,
     DecisionEnacted,
@@ -66,12 +77,12 @@ class SettingsByBlock:
         if event.kind != "upgrade":
             return
 
-        if law := law_in(event.concerns):
+        if law := parse_law_version(event.concerns):
             self._has_settings = clauses.SETTINGS.is_in(law)
             return
         if not self._has_settings:
             return
-        if change := settings_in(event.concerns):
+        if change := parse_settings_change(event.concerns):
             requested_block = change.from_block if event.motion in self._proposed_here else 0
             self.changes.append(SettingsChange(change.schema, change.endorse, max(requested_block, event.height)))
             self.changes.sort(key=lambda change: change.from_block)
@@ -113,7 +124,7 @@ class SettingsByBlock:
 class SchemaUnderstood:
     """Checks the offices that the scenario upgrades. The others can read every schema."""
 
-    name: Final = ON_SCHEMAS
+    name: Final = SCHEMA_UNDERSTOOD
     watches: Final[tuple[type[Event], ...]] = (
         *SettingsByBlock.watches,
         BlockCommitted,
@@ -125,7 +136,7 @@ class SchemaUnderstood:
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
         self._settings = SettingsByBlock(scenario)
-        self._max_schemas = first_schemas(scenario)
+        self._max_schemas = find_initial_schemas(scenario)
         self._reported_stops: set[tuple[OfficeId, Height]] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -165,24 +176,28 @@ class SchemaUnderstood:
         self.tally.checks += 1
         if not is_right:
             facts = {"office": event.office, "height": height, "version": self._settings.schema(height), "at": now}
-            self.tally.break_(now, key, (event.office,), ((now, event),), **facts)
+            self.tally.record_violation(now, key, (event.office,), ((now, event),), **facts)
 
 
-def signers_of(
+def find_valid_signers(
     transaction: Transaction, verifier: Verifier, network: str, keys: Mapping[OfficeId, Collection[str | None]]
 ) -> set[OfficeId]:
     """Return the office that submitted the transaction, and those whose endorsements verify.
 
     `keys` has the valid keys of offices that have changed theirs. None stands for an office's initial key.
     """
-    message = statement(transaction.office, transaction.reference, transaction.kind, transaction.payload)
+    message = encode_endorsed_statement(
+        transaction.office, transaction.reference, transaction.kind, transaction.payload
+    )
     signers = {transaction.office}
-    for office, signature in endorsements_of(transaction):
+    for office, signature in get_endorsements(transaction):
         for key in keys.get(office, (None,)):
             if key is None:
-                is_valid = verifier.verify(office, PURPOSE, message, signature)
+                is_valid = verifier.verify(office, ENDORSEMENT_PURPOSE, message, signature)
             else:
-                is_valid = signed_with(bytes.fromhex(key), network, office, PURPOSE, message, signature)
+                is_valid = is_signed_with_key(
+                    bytes.fromhex(key), network, office, ENDORSEMENT_PURPOSE, message, signature
+                )
             if is_valid:
                 signers.add(office)
     return signers
@@ -191,15 +206,15 @@ def signers_of(
 class EndorsedAsRequired:
     """Recounts the signatures on each entry when the first office executes it."""
 
-    name: Final = ON_ENDORSEMENTS
+    name: Final = ENDORSED_AS_REQUIRED
     watches: Final[tuple[type[Event], ...]] = (*SettingsByBlock.watches, EntryExecuted, KeyChanged)
 
     def __init__(self, scenario: Scenario, verifier: Verifier) -> None:
         self.tally = CheckCount()
         self._verifier = verifier
-        self._network = simulated_network(scenario)
+        self._network = format_simulated_network(scenario)
         self._settings = SettingsByBlock(scenario)
-        self._acts = endorsed_acts(scenario)
+        self._acts = find_acts_needing_endorsement(scenario)
         self._keys: dict[OfficeId, tuple[str, ...]] = {}
         self._key_changes: set[tuple[object, ...]] = set()
         self._used_statements: set[bytes] = set()
@@ -228,24 +243,24 @@ class EndorsedAsRequired:
             return
         self._last_position = position
         try:
-            transaction = transaction_of(event.body)
+            transaction = decode_transaction(event.body)
         except EncodingError:
             return
         if event.verb == REFOUND and event.outcome == "final":
             self._settings.refound(decode(transaction.payload, Refounding).members)
-        act = act_named(transaction.kind, transaction.payload)
+        act = find_endorsable_act(transaction.kind, transaction.payload)
         needs_endorsements = act in self._acts and event.reason not in {*KEY_FAULTS, "reference-used"}
         if needs_endorsements or event.reason == NOT_ENDORSED:
             self._check_signatures(now, event, transaction, act)
 
     def _check_signatures(self, now: Micros, event: EntryExecuted, transaction: Transaction, act: str) -> None:
         self.tally.checks += 1
-        message = statement(event.signer, event.reference, event.verb, transaction.payload)
+        message = encode_endorsed_statement(event.signer, event.reference, event.verb, transaction.payload)
         if message in self._used_statements:  # endorsements count only once
             signers = {event.signer}
         else:
-            signers = signers_of(transaction, self._verifier, self._network, self._keys)
-        if endorsements_of(transaction) and event.reason != "number-used":
+            signers = find_valid_signers(transaction, self._verifier, self._network, self._keys)
+        if get_endorsements(transaction) and event.reason != "number-used":
             self._used_statements.add(message)
 
         eligible_offices = self._settings.may_sign
@@ -254,7 +269,7 @@ class EndorsedAsRequired:
         has_too_few = signed < needed
         was_refused = event.reason == NOT_ENDORSED
         if event.signer in eligible_offices and has_too_few != was_refused:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "endorsed.too-few" if has_too_few else "endorsed.turned-away",
                 (event.office,),

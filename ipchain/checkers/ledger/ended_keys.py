@@ -18,9 +18,9 @@ from ipchain.errors import EncodingError
 from ipchain.identity.key_changes import VERBS, KeyRotation, decode_key_act
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.packets import KeyNotice
-from ipchain.interop.proofs import notice_in
+from ipchain.interop.proofs import extract_notice
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.ledger.transaction import KeyedTransaction, Transaction, transaction_of
+from ipchain.ledger.transaction import KeyedTransaction, Transaction, decode_transaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import EntryExecuted, Event, KeyChanged, VotesCounted
 
@@ -79,7 +79,7 @@ class KeysEndInTime:
         assert isinstance(event, EntryExecuted)
         key_history = self._histories[event.office]
         try:
-            transaction = transaction_of(event.body)
+            transaction = decode_transaction(event.body)
         except EncodingError:
             return
         if event.verb in VERBS:
@@ -99,7 +99,7 @@ class KeysEndInTime:
         is_wrongly_refused = is_refused_for_key and is_key_valid
         is_wrongly_accepted = not is_refused_for_key and takes_effect and not is_key_valid
         if is_wrongly_refused or is_wrongly_accepted:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "keys.took-effect" if takes_effect else "keys.turned-away",
                 (event.office,),
@@ -118,7 +118,7 @@ class KeysEndInTime:
                 continue
             self.tally.checks += 1
             if key != key_history.find_voting_key(voter, event.height):
-                self.tally.break_(
+                self.tally.record_violation(
                     now,
                     "keys.vote-counted",
                     (event.office,),
@@ -135,7 +135,7 @@ class KeysEndInTime:
 
 def _apply_registry_notice(key_history: _KeyHistory, transaction: Transaction, height: Height) -> None:
     """Record the key that the registry ledger announces, unless a newer notice arrived first."""
-    notice = notice_in(transaction.payload)
+    notice = extract_notice(transaction.payload)
     if isinstance(notice, KeyNotice) and notice.version > key_history.versions.get(notice.office, 0):
         key_history.versions[notice.office] = notice.version
         key_history.keys.setdefault(notice.office, [(0, None)]).append((height + 1, notice.valid))

@@ -10,8 +10,8 @@ once. A restart restores all committed blocks, and they are still there at the e
 from collections import defaultdict
 from typing import Final
 
-from ipchain.checkers.entries import POSITION_SHIFT, TAKES_EFFECT
-from ipchain.checkers.first_shown import FirstShown
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, POSITION_SHIFT
+from ipchain.checkers.first_shown import FirstReports
 from ipchain.checkers.timeline import Quarantine
 from ipchain.checkers.verdict import CheckCount, Handlers, TimedEvent
 from ipchain.names import Height, Micros, OfficeId
@@ -39,7 +39,7 @@ class SameLedger:
 
     def __init__(self) -> None:
         self.tally = CheckCount()
-        self._first_blocks: FirstShown[BlockCommitted] = FirstShown()
+        self._first_blocks: FirstReports[BlockCommitted] = FirstReports()
 
     def observe(self, now: Micros, event: Event) -> None:
         """Check a committed block, or the head that an office reports when it starts and at the end."""
@@ -68,7 +68,7 @@ class SameLedger:
         event: BlockCommitted | OfficeStarted | LedgerShown,
     ) -> None:
         first_at, first_commit = first_report
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             "same-ledger.fork" if first_commit.block != block else "same-ledger.state",
             (first_commit.office, event.office),
@@ -155,7 +155,7 @@ class NothingLost:
         highest_height = max((report.height for _, report in self._final_reports), default=self._final_height)
         if highest_height < self._final_height:
             now, last_report = self._final_reports[-1]
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "nothing-lost.gone",
                 tuple(report.office for _, report in self._final_reports),
@@ -178,7 +178,7 @@ class NothingLost:
         required_height = self._final_height_at_query.get((office, event.reference), 0)
         height = self._ledgers[office].height
         if height < required_height:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "nothing-lost.old-copy",
                 (office,),
@@ -202,7 +202,7 @@ class NothingLost:
             key = "nothing-lost.not-executed"
         if key:
             last_height = ledger.height
-            self.tally.break_(
+            self.tally.record_violation(
                 now, key, (office,), ((now, event),), office=office, height=height, held=last_height, at=now
             )
 
@@ -221,7 +221,7 @@ class NothingLost:
         if waiting is not None and (event.height != ledger.height or not waiting or waiting.pop() != event.entry):
             self._report_entry(now, event, "nothing-lost.not-in-block")
         ledger.executed = position
-        if event.outcome in TAKES_EFFECT and self._effect_positions.setdefault(event.entry, position) != position:
+        if event.outcome in EFFECTIVE_OUTCOMES and self._effect_positions.setdefault(event.entry, position) != position:
             self._report_entry(now, event, "nothing-lost.effect-twice")
 
     def _on_copies(self, now: Micros, event: Copies) -> None:
@@ -264,7 +264,7 @@ class NothingLost:
             self._before_quarantine.pop(office, None)
             if event.height < expected_height or (event.height == expected_height > 0 and event.head != expected_head):
                 key = "nothing-lost.shorter" if event.height < expected_height else "nothing-lost.other-head"
-                self.tally.break_(
+                self.tally.record_violation(
                     now,
                     key,
                     (office,),
@@ -290,13 +290,13 @@ class NothingLost:
             event.height == expected_height > 0 and event.head != self._ledgers[office].head
         ):
             key = "nothing-lost.shown-shorter" if event.height < expected_height else "nothing-lost.shown-other"
-            self.tally.break_(
+            self.tally.record_violation(
                 now, key, (office,), ((now, event),), office=office, height=event.height, held=expected_height, at=now
             )
 
     def _report_entry(self, now: Micros, event: EntryExecuted, key: str) -> None:
         evidence: TimedEvent = (now, event)
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             key,
             (event.office,),

@@ -20,18 +20,18 @@ from msgspec import Struct
 
 from ipchain.names import Micros
 
-MOST_STATES: Final = 200_000
+MAX_STATES: Final = 200_000
 """The limit on memoized states: about 50 MB for a history of a thousand operations."""
 
-Did = TypeVar("Did")
+Action = TypeVar("Action")
 State = TypeVar("State", bound=Hashable)
 
-Step = Callable[[State, Did], State | None]
+Step = Callable[[State, Action], State | None]
 """Returns the state after an operation, or None if the operation's result is impossible in the state before it."""
 
 
 @dataclass(frozen=True, slots=True)
-class Operation(Generic[Did]):
+class Operation(Generic[Action]):
     """A call and its result: `asked` is the time of the call, `answered` that of the return, and `did` what it did.
 
     If `answered` is None, the operation may or may not have happened. `changes` is False for a read. Reads cost the
@@ -40,7 +40,7 @@ class Operation(Generic[Did]):
 
     asked: Micros
     answered: Micros | None
-    did: Did
+    did: Action
     changes: bool = True
 
 
@@ -67,7 +67,7 @@ Finding = InOrder | OutOfOrder | Undecided
 
 
 def linearize(
-    history: Sequence[Operation[Did]], step: Step[State, Did], start: State, most_states: int = MOST_STATES
+    history: Sequence[Operation[Action]], step: Step[State, Action], start: State, most_states: int = MAX_STATES
 ) -> Finding:
     """Find an order for the history of one object that was in the state `start`, or show that there is none.
 
@@ -127,10 +127,10 @@ class _Prefix(Struct, frozen=True):
     answered: int = 0
 
 
-class _Search(Generic[Did]):
+class _Search(Generic[Action]):
     """The operations of one history, sorted by call time and by return time."""
 
-    def __init__(self, history: Sequence[Operation[Did]]) -> None:
+    def __init__(self, history: Sequence[Operation[Action]]) -> None:
         self._history = history
         self._by_call_time = sorted(range(len(history)), key=lambda index: (history[index].asked, index))
         self._by_return_time = sorted(

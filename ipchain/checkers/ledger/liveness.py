@@ -25,7 +25,7 @@ from ipchain.checkers.timeline import Heights, Quarantine
 from ipchain.checkers.verdict import CheckCount, Handlers, TimedEvent, observation_sentence
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import MINUTE, SECOND, Height, Micros, OfficeId
-from ipchain.scenario.sections.steps import ENTERS_NOTHING
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import (
     BlockCommitted,
     EntryExecuted,
@@ -45,10 +45,10 @@ from ipchain.trace import (
 from ipchain.trace.copies import Copies
 from ipchain.trace.events import NEW_STORE
 
-BOUND_US: Final = MINUTE
+RECOVERY_BOUND_US: Final = MINUTE
 """How long the offices may take. Source: docs/scenario-format.md, built-in guarantees."""
 
-Question = tuple[OfficeId, str]
+RequestKey = tuple[OfficeId, str]
 """A request: the office that received it, and its reference."""
 
 
@@ -82,7 +82,7 @@ class RegistersAgreeAfterFaults:
     )
 
     def __init__(
-        self, bound_us: Micros = BOUND_US, entry_us: Fraction = Fraction(0), forged: Collection[str] = ()
+        self, bound_us: Micros = RECOVERY_BOUND_US, entry_us: Fraction = Fraction(0), forged: Collection[str] = ()
     ) -> None:
         self._forged = forged
         self.tally = CheckCount()
@@ -100,7 +100,7 @@ class RegistersAgreeAfterFaults:
         self._quarantine = Quarantine()
         self._stopped: dict[OfficeId, Micros] = {}
         self._halted: dict[OfficeId, TimedEvent] = {}
-        self._requests: dict[Question, TimedEvent] = {}
+        self._requests: dict[RequestKey, TimedEvent] = {}
         self._executed_at: defaultdict[OfficeId, dict[str, Micros]] = defaultdict(dict)
         """When the office that received a request executed it: by that office, then by reference."""
         self._entry_heights: defaultdict[OfficeId, dict[str, Height]] = defaultdict(dict)
@@ -124,7 +124,7 @@ class RegistersAgreeAfterFaults:
         elif type(event) is BlockCommitted:
             self._on_block(now, event)
         elif type(event) is Requested:
-            if event.verb not in ENTERS_NOTHING:
+            if event.verb not in VERBS_WITHOUT_ENTRY:
                 self._requests[event.office, event.request] = (now, event)
         elif type(event) is StepDecided:
             if event.outcome == "refused":
@@ -191,7 +191,7 @@ class RegistersAgreeAfterFaults:
             if self._is_late(request, deadline):
                 late_requests.append((request, start, deadline))
 
-        target_height = self._heights.greatest_at(since)
+        target_height = self._heights.find_max_height(since)
         running_offices = [office for office in self._heights.offices if self._is_serving(office)]
         height_checks = len(running_offices) if target_height > 0 else 0
         tally.checks = height_checks + request_count
@@ -211,15 +211,19 @@ class RegistersAgreeAfterFaults:
         if self._fork is not None:
             first_block, second_block = self._fork
             offices = (first_block.office, second_block.office)
-            self.tally.break_(deadline, "agree.apart", offices, (), holders=offices, height=first_block.height)
+            self.tally.record_violation(
+                deadline, "agree.apart", offices, (), holders=offices, height=first_block.height
+            )
 
         for office, (at, event) in sorted(self._halted.items()):
-            self.tally.break_(deadline, "agree.halted", (office,), ((at, event),), office=office, halted_at=at)
+            self.tally.record_violation(
+                deadline, "agree.halted", (office,), ((at, event),), office=office, halted_at=at
+            )
 
         for office in running_offices:
-            height = self._heights.of_office(office, deadline)
+            height = self._heights.find_office_height(office, deadline)
             if height < target_height:
-                self.tally.break_(
+                self.tally.record_violation(
                     deadline,
                     "agree.behind",
                     (office,),
@@ -231,12 +235,12 @@ class RegistersAgreeAfterFaults:
                     bound=self._bound_us,
                 )
 
-    def _report_late(self, request: Question, start: Micros, deadline: Micros, since: Micros) -> None:
+    def _report_late(self, request: RequestKey, start: Micros, deadline: Micros, since: Micros) -> None:
         office, reference = request
         record = self._requests[request]
         due, _ = record
         key, facts = self._explain_undecided(due, since)
-        self.tally.break_(
+        self.tally.record_violation(
             deadline,
             key,
             (office,),
@@ -255,7 +259,7 @@ class RegistersAgreeAfterFaults:
             return "agree.undecided", {"since": since}
         return "agree.stalled", {}
 
-    def _list_deadlines(self, since: Micros, end: Micros) -> Iterator[tuple[Question, Micros, Micros]]:
+    def _list_deadlines(self, since: Micros, end: Micros) -> Iterator[tuple[RequestKey, Micros, Micros]]:
         """Yield the requests that were executed or whose deadline passed, each with its start time and deadline."""
         due_times = sorted(due for due, _ in self._requests.values())
         numerator, denominator = self._entry_us.as_integer_ratio()
@@ -270,7 +274,7 @@ class RegistersAgreeAfterFaults:
             if deadline <= end or not self._is_late(request, end):
                 yield request, start, deadline
 
-    def _is_late(self, request: Question, deadline: Micros) -> bool:
+    def _is_late(self, request: RequestKey, deadline: Micros) -> bool:
         """Return whether the request was not executed by the deadline.
 
         An office that recovered the entry from its disk counts as having executed it.
@@ -284,7 +288,7 @@ class RegistersAgreeAfterFaults:
 
         height = self._entry_heights[office].get(reference)
         if height is not None:
-            return self._heights.of_office(office, deadline) < height
+            return self._heights.find_office_height(office, deadline) < height
         if reference in self._forged:
             return False
         refused_at = self._refused.get(reference)

@@ -12,7 +12,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.checkers.entries import TAKES_EFFECT, imported_by
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, list_imported_holdings
 from ipchain.checkers.ledger.linearizability import InOrder, Operation, OutOfOrder, linearize
 from ipchain.checkers.verdict import CheckCount, TimedEvent, observation_sentence
 from ipchain.names import Micros
@@ -110,7 +110,7 @@ class OneOrder:
         if write is None:
             # Offices answer extensions without a request, so the call time is unknown.
             write = self._writes[event.entry] = _Write((now, event), self._requested_at.get(event.reference, 0))
-            write.imports = self._rights.intersection(holding.right for holding in imported_by(event))
+            write.imports = self._rights.intersection(holding.right for holding in list_imported_holdings(event))
         if event.office == event.signer and write.answered is None:
             write.answered = now
 
@@ -119,7 +119,7 @@ class OneOrder:
         _, event = stuck.did.record
         assert isinstance(event, RightRead | EntryExecuted)
         at = stuck.answered or 0
-        self.tally.break_(
+        self.tally.record_violation(
             at,
             "one-order.none",
             (event.office,),
@@ -145,7 +145,7 @@ def _build_operation(write: _Write) -> Operation[_Reply]:
 def _build_reply(record: TimedEvent) -> _Reply:
     _, event = record
     assert isinstance(event, EntryExecuted)
-    if event.outcome in TAKES_EFFECT:
+    if event.outcome in EFFECTIVE_OUTCOMES:
         return _Reply(record, takes_effect=event.entry)
     return _Reply(record, refused=event.reason)
 

@@ -8,8 +8,8 @@ from collections.abc import Collection, Mapping
 from hashlib import sha256
 from typing import Final
 
-from ipchain.checkers.entries import asked_for
-from ipchain.checkers.second_reading.arrivals import packet_in
+from ipchain.checkers.entries import try_decode_action
+from ipchain.checkers.second_reading.arrivals import find_packet
 from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
@@ -81,7 +81,7 @@ class SignedByItsOffice:
         ):
             violation_key = "signed.foreign-register"
         if violation_key:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 violation_key,
                 (event.office,),
@@ -102,7 +102,7 @@ class SignedByItsOffice:
         if event.verb in {"freeze", "unfreeze"} or self._is_court_order(event):
             return event.changed == (self._courts.get(event.signer),)
         if event.verb in {"take", "open"}:
-            packet = packet_in(event.body)
+            packet = find_packet(event.body)
             if packet is None:
                 return False
             if event.verb == "open" and event.changed == (packet.from_office,):
@@ -114,7 +114,7 @@ class SignedByItsOffice:
         """Return whether a court signed this act on an existing right. A dealing must state that it is ordered."""
         if not self._orders_any or event.signer not in self._courts:
             return False
-        action = asked_for(event.body)
+        action = try_decode_action(event.body)
         if action is None or isinstance(action, Register | Import):
             return False
         return getattr(action, "ordered", True)
@@ -240,7 +240,7 @@ class CertificatesVerify:
         ledger = self._block_entries[event.office]
         entries = ledger[event.height] if 0 <= event.height < len(ledger) else ()
         if entries and event.entry not in entries:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "certificates.not-on-ledger",
                 (event.office,),
@@ -267,7 +267,7 @@ class CertificatesVerify:
         else:
             key = "certificates.invalid"
         evidence = ((now, event),) if issued is None else (issued, (now, event))
-        self.tally.break_(
+        self.tally.record_violation(
             now, key, (event.office,), evidence, office=event.office, step=event.step, reason=event.reason, at=now
         )
 

@@ -8,10 +8,10 @@ from datetime import date
 from typing import Final
 
 from ipchain.checkers.verdict import CheckCount, observation_sentence
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.rights.calendar import latest_day
-from ipchain.scenario.checking.times import latest_start
+from ipchain.rights.calendar import compute_latest_legal_date
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.completing.guarantees import TRUE_DATES
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Byzantine, Skew
@@ -19,7 +19,7 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, Requested
 
 
-def skip_notices(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, ...]:
+def describe_skipped_time(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, ...]:
     """Return a notice on the percentage of the run that `skip_quiet` skipped, or none if that option was off."""
     if skipped_us is None:
         return ()
@@ -38,7 +38,7 @@ class TrueDates:
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
         self.tally.untested = observation_sentence("true-dates.no-entry")
-        self._start = latest_start(scenario)
+        self._start = find_latest_start_date(scenario)
         self._excluding_faults = {fault.id for fault in scenario.faults if isinstance(fault.what, Skew | Byzantine)}
         self._excluded_offices: set[OfficeId] = set()
         self._requests: dict[tuple[OfficeId, str], tuple[Micros, Event]] = {}
@@ -69,13 +69,17 @@ class TrueDates:
 
         self.tally.checks += 1
         requested_at, _ = request
-        filed_on = transaction_of(entry.body).legal_date
-        dated_on = filed_on if self._start is None else min(filed_on, latest_day(self._start, block.ledger_time))
+        filed_on = decode_transaction(entry.body).legal_date
+        dated_on = (
+            filed_on
+            if self._start is None
+            else min(filed_on, compute_latest_legal_date(self._start, block.ledger_time))
+        )
         evidence = (request, (now, block), (now, entry))
         facts = {"at": now, "office": entry.office, "reference": entry.reference}
         if dated_on < filed_on:
             days = {"filed": date.fromordinal(filed_on).isoformat(), "dated": date.fromordinal(dated_on).isoformat()}
-            self.tally.break_(now, "true-dates.day", (entry.office,), evidence, **facts, **days)
+            self.tally.record_violation(now, "true-dates.day", (entry.office,), evidence, **facts, **days)
         elif block.ledger_time < requested_at - SECOND:  # live offices start their clocks slightly apart
             times = {"filed": requested_at, "dated": block.ledger_time}
-            self.tally.break_(now, "true-dates.time", (entry.office,), evidence, **facts, **times)
+            self.tally.record_violation(now, "true-dates.time", (entry.office,), evidence, **facts, **times)

@@ -6,7 +6,7 @@ The witness stores that block's hash, so it detects a rewritten history. `ipchai
 from typing import Final
 
 from ipchain.checkers.verdict import CheckCount, observation_sentence
-from ipchain.metrics.witness import History
+from ipchain.metrics.witness import LedgerHistory
 from ipchain.names import Micros
 from ipchain.scenario.sections.witness import WITNESS_AGREES, Witness
 from ipchain.trace import Event
@@ -19,12 +19,12 @@ class WitnessAgrees:
     """
 
     name: Final = WITNESS_AGREES
-    watches: Final = History.watches
+    watches: Final = LedgerHistory.watches
 
     def __init__(self, witness: Witness | None) -> None:
         self.tally = CheckCount()
         self.tally.untested = observation_sentence("witness.no-look" if witness else "witness.none")
-        self._history = History(witness)
+        self._history = LedgerHistory(witness)
         self._seen_comparisons = 0
         self._seen_misses = 0
 
@@ -49,4 +49,4 @@ class WitnessAgrees:
             polled_at, office, stored = list(history.missed.values())[first_new_miss]
             facts = {"at": polled_at, "office": office, "height": stored.height, "seen": history.seen[stored.block]}
             evidence = (history.blocks[stored.block],)
-            self.tally.break_(min(polled_at, now), "witness.missed", (office,), evidence, **facts)
+            self.tally.record_violation(min(polled_at, now), "witness.missed", (office,), evidence, **facts)

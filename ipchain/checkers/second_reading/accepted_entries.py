@@ -19,8 +19,8 @@ from ipchain.checkers.second_reading import (
     restoration,
 )
 from ipchain.checkers.second_reading.duties import as_renewal
-from ipchain.checkers.second_reading.record import LIVE, UNSEEN, EntryContext
-from ipchain.checkers.second_reading.shares import after_sale, same_owners
+from ipchain.checkers.second_reading.record import LIVE_STATES, UNSEEN, EntryContext
+from ipchain.checkers.second_reading.shares import are_same_owners, find_owners_after_sale
 from ipchain.rights import actions as acts
 
 
@@ -35,7 +35,7 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
     else:
         family.has_duties |= bool(getattr(act, "duties", ()))
     family.is_renewed |= isinstance(as_renewal(act), acts.Renew) and bool(family.designated)
-    family.is_restored |= isinstance(act, acts.Restore) and case.state not in LIVE
+    family.is_restored |= isinstance(act, acts.Restore) and case.state not in LIVE_STATES
     family.has_stated_days |= bool(getattr(act, "awaits", ()))
 
     if part := record.parts.get(case.office):
@@ -44,17 +44,17 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
     if not record.contents_gap:
         record.entries.append((event.entry, event.signer))
     if not record.periods_gap:
-        periods.follow(act, case)
-    proceedings.follow(case)
+        periods.update_periods(act, case)
+    proceedings.update_proceedings(case)
 
     if isinstance(act, acts.Extend):
-        designations.designate(act, case)
+        designations.apply_extension(act, case)
     elif isinstance(act, acts.Answer):
         _apply_answer(act, case)
     elif isinstance(act, acts.License | acts.EndLicence) and record.has_parts:
         _apply_licence(act, case)
     elif isinstance(act, acts.Restore) and record.has_parts:
-        restoration.follow(case)
+        restoration.apply_restoration(case)
     elif case.variants and not record.contents_gap:
         _update_contents(act, case)
     else:
@@ -63,41 +63,43 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
         record.sold_at |= set(act.territory)
 
     # An end by the passage of time is not stored, because a renewal that was received in time may still undo it.
-    updates_state = event.status_after in LIVE or case.state in LIVE or isinstance(act, acts.Answer)
+    updates_state = event.status_after in LIVE_STATES or case.state in LIVE_STATES or isinstance(act, acts.Answer)
     part = record.parts.get(case.office)
     if part and event.status_after and updates_state:
-        if case.state in LIVE and event.status_after not in LIVE and not case.by_court:
+        if case.state in LIVE_STATES and event.status_after not in LIVE_STATES and not case.is_signed_by_court:
             part.ended_by = len(record.entries)
         part.state = event.status_after
         part.lives_until = max(part.lives_until, case.day)
 
     if not record.periods_gap:
-        periods.follow_fees(act, case)
+        periods.update_fees(act, case)
 
 
 def _apply_answer(act: acts.Answer, case: EntryContext) -> None:
     """Apply an office's answer to its designation, and check the outcome against the earlier marks there."""
     is_tracked = not case.record.contents_gap and case.office in case.record.asked
-    conflicting_classes = filing_refusals.clashes(case) if is_tracked else None
-    designation = designations.answer(act, case)
+    conflicting_classes = filing_refusals.find_conflicting_classes(case) if is_tracked else None
+    designation = designations.apply_answer(act, case)
     if designation and is_tracked:
-        case.wrong_effect = effects.answered(act, case, designation, conflicting_classes)
+        case.wrong_effect = effects.apply_answer(act, case, designation, conflicting_classes)
 
 
 def _apply_licence(act: acts.License | acts.EndLicence, case: EntryContext) -> None:
     record = case.record
     if isinstance(act, acts.EndLicence):
-        licences.end(record.licences, act.licensee, case.office, case.day)
+        licences.end_licences(record.licences, act.licensee, case.office, case.day)
         return
 
     # A licence that names every class is a licence of the whole right.
     goods = () if record.scope == set(act.part_of) else tuple(sorted(set(act.part_of)))
     act = replace(act, part_of=goods)
-    licence = licences.granted(record.licences, act, case.office, case.day, by_owner=act.licensor in record.parties)
+    licence = licences.build_licence(
+        record.licences, act, case.office, case.day, by_owner=act.licensor in record.parties
+    )
     if licence:
         record.licences.append(licence)
         if not record.contents_gap:
-            payments.note_licence(act, case)
+            payments.note_royalty(act, case)
 
 
 def _update_contents(act: acts.Action, case: EntryContext) -> None:
@@ -105,7 +107,7 @@ def _update_contents(act: acts.Action, case: EntryContext) -> None:
     record = case.record
     uncertain_offices = case.variants[0].live - case.variants[-1].live
     previously_unrecorded = dict(record.unrecorded)
-    case.wrong_effect = effects.follow(act, case.variants[0])
+    case.wrong_effect = effects.apply_to_contents(act, case.variants[0])
 
     # Where the right may or may not be live, it is unknown (None) whether the office must record an assignment.
     for office in uncertain_offices & record.unrecorded.keys():
@@ -121,10 +123,10 @@ def _infer_division(act: acts.Action, case: EntryContext) -> None:
     subject = case.decided
     new_owners = None
     if isinstance(act, acts.Assign) and (act.part_of or act.territory):
-        new_owners = after_sale(record.owners, act)
+        new_owners = find_owners_after_sale(record.owners, act)
     elif isinstance(act, acts.Decide) and act.upheld and subject and subject.first.ground == "title":
         new_owners = ((subject.first.by, 1, 1),)
-    if new_owners is None or same_owners(case.event.owners, new_owners):
+    if new_owners is None or are_same_owners(case.event.owners, new_owners):
         return
 
     child = case.book.record(case.book.free_name(record.name))

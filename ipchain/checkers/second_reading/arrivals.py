@@ -6,15 +6,15 @@ Another ledger publishes the items of a right's record in packets and replies, w
 from msgspec import Struct
 
 from ipchain.checkers.second_reading import licences, periods
-from ipchain.checkers.second_reading.record import Abroad, EntryContext
+from ipchain.checkers.second_reading.record import EntryContext, ForeignRecord
 from ipchain.checkers.second_reading.shares import Owners
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
-from ipchain.interop.packets import Item, Open, Packet, Settle, SharingPacket, Take, decode_border_act, news_in
+from ipchain.interop.packets import Item, Open, Packet, Settle, SharingPacket, Take, decode_border_act, get_news
 from ipchain.interop.proofs import Proof
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.rights import clauses
-from ipchain.rights.crossing import Tokens
+from ipchain.rights.crossing import FlatTitle
 from ipchain.rights.record_items import RecordItem, decode_items
 from ipchain.trace import EntryExecuted
 
@@ -44,7 +44,7 @@ class Arrivals:
         if submission is None:
             return None
         link, item = submission
-        news = news_in(item)
+        news = get_news(item)
         if news is None:
             return None
 
@@ -61,11 +61,11 @@ class Arrivals:
             return None
 
 
-def note(case: EntryContext, arrival: Arrival) -> None:
+def apply_arrival(case: EntryContext, arrival: Arrival) -> None:
     """Apply a packet or reply to the right's record, and list the titles that it names in `case.titles`."""
     record = case.record
     event = case.event
-    packet = packet_in(event.body)
+    packet = find_packet(event.body)
     if packet and packet.dossier and (packet.kind == "title" or not isinstance(packet, SharingPacket)):
         case.titles.append(_list_owners(packet.dossier.tokens))
     for item in arrival.items:
@@ -83,7 +83,7 @@ def note(case: EntryContext, arrival: Arrival) -> None:
     elif record.has_parts and event.outcome == "final" and not event.reason:
         licence = packet.dossier.licence if packet.dossier else None
         if licence:
-            licences.recognised(record.licences, licence, packet.to_office, case.day)
+            licences.note_recognised_licence(record.licences, licence, packet.to_office, case.day)
 
 
 def _apply_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
@@ -91,7 +91,7 @@ def _apply_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
     record = case.book.record(arrival.right)
     family = case.family
     content = item.content
-    abroad = record.abroad = record.abroad or Abroad()
+    abroad = record.abroad = record.abroad or ForeignRecord()
     family.has_duties |= item.sort == "duties"
     family.is_renewed |= item.sort == "international" and item.version > 1
 
@@ -112,20 +112,20 @@ def _apply_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
         case "filing":
             record.parent = content.divided_from or record.parent
         case "licences" if record.has_parts:
-            licences.published(record.licences, content.licence, content.parent)
+            licences.note_published_licence(record.licences, content.licence, content.parent)
         case "international" if record.international or record.dates(content.basis):
-            international = periods.registration(case, content.basis, content.route)
+            international = periods.ensure_international_registration(case, content.basis, content.route)
             while international.term.expires < content.expires_on.toordinal():
                 international.renew()
         case _:
             pass
 
 
-def _list_owners(tokens: Tokens) -> Owners:
+def _list_owners(tokens: FlatTitle) -> Owners:
     return tuple((owner, numerator, denominator) for _, _, owner, numerator, denominator in tokens)
 
 
-def packet_in(body: bytes) -> Packet | None:
+def find_packet(body: bytes) -> Packet | None:
     """Return the packet that a `take` or `open` entry submits, or None if its body contains none."""
     submission = _decode_submission(body)
     if submission is None:
@@ -137,7 +137,7 @@ def packet_in(body: bytes) -> Packet | None:
 def _decode_submission(body: bytes) -> tuple[str, Item] | None:
     """Decode the link that an entry names, and the packet or reply that it submits. None for any other body."""
     try:
-        transaction = transaction_of(body)
+        transaction = decode_transaction(body)
         act = decode_border_act(transaction.kind, transaction.payload)
         if isinstance(act, Take | Settle):
             return act.link, decode(act.proof, Proof).item

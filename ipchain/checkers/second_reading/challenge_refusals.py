@@ -9,14 +9,22 @@ An act's `part_of` lists the Nice classes that it concerns, and is empty for all
 from collections.abc import Collection
 from typing import Final
 
-from ipchain.checkers.second_reading.dealing_refusals import goods_at
-from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period
-from ipchain.checkers.second_reading.licences import overlap
+from ipchain.checkers.second_reading.dealing_refusals import find_live_classes
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_day_after_period
+from ipchain.checkers.second_reading.licences import classes_overlap
 from ipchain.checkers.second_reading.office_facts import get_fact_value
-from ipchain.checkers.second_reading.periods import refusal_over
+from ipchain.checkers.second_reading.periods import find_refusal_period_end
 from ipchain.checkers.second_reading.priority import INVENTIONS
-from ipchain.checkers.second_reading.proceedings import chosen, licensed_to
-from ipchain.checkers.second_reading.record import LIVE, OPPOSED, PENDING, Attack, EntryContext, Reasons, is_open_to
+from ipchain.checkers.second_reading.proceedings import find_decided_challenges, find_licensed_classes
+from ipchain.checkers.second_reading.record import (
+    CONTESTED_STATES,
+    LIVE_STATES,
+    PENDING_STATES,
+    EntryContext,
+    Reasons,
+    TrackedChallenge,
+    is_open_to_challenge,
+)
 from ipchain.rights import actions as acts
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
 
@@ -36,40 +44,43 @@ def check_challenge(act: acts.Challenge | acts.Oppose, case: EntryContext) -> Re
         yield "own-right", act.by in record.parties
     yield "goods-outside-right", not case.classes.issuperset(act.part_of)
     duplicates = (challenge for challenge in case.pending if challenge.by == act.by and challenge.ground == ground)
-    yield "already-challenged", any(overlap(challenge.goods, act.part_of) for challenge in duplicates)
+    yield "already-challenged", any(classes_overlap(challenge.goods, act.part_of) for challenge in duplicates)
 
-    if case.state not in LIVE:
-        is_open = ground == "invalidity" and is_open_to(ground, case.state, case.part)
+    if case.state not in LIVE_STATES:
+        is_open = ground == "invalidity" and is_open_to_challenge(ground, case.state, case.part)
         yield "life-cycle", not is_open or case.fact("challenges.invalidity.after_end") is False
-        yield "not-registered", None if case.dates is None else case.dates.ended_unprotected(case.day)
+        yield "not-registered", None if case.dates is None else case.dates.has_ended_unprotected(case.day)
     elif ground == "invalidity" and case.fact("challenges.invalidity.after_opposition"):
-        yield "challenge-too-early", case.state in OPPOSED or _is_opposition_period_open(case)
+        yield "challenge-too-early", case.state in CONTESTED_STATES or _is_opposition_period_open(case)
 
     # An office without opposition law for this kind of right can only have declined the right.
     if ground == "opposition" and record.kind in case.law.opposition:
         mode = case.law.opposition[record.kind].mode.value
         yield "opposition-not-offered", mode is OppositionMode.NONE
-        if "advertise" in case.part.awaits and case.state in PENDING:
+        if "advertise" in case.part.awaits and case.state in PENDING_STATES:
             yield "not-advertised", True if mode is OppositionMode.PRE else None
         else:
             yield "not-advertised", False
-        is_premature = case.state == "filed" or (mode is OppositionMode.POST and case.state in PENDING)
+        is_premature = case.state == "filed" or (mode is OppositionMode.POST and case.state in PENDING_STATES)
         yield "life-cycle", None if is_premature and case.dates is None else is_premature
     elif ground == "opposition" and not case.law.is_known:
         yield "life-cycle", case.state == "in-grace"
-    elif case.state in PENDING:
+    elif case.state in PENDING_STATES:
         yield "not-registered", ground != "title"
     elif case.dates is None:
         reason = "challenge-too-early" if ground == "non-use" else "challenge-too-late"
         yield reason, None
     elif ground == "non-use":
         non_use_period = case.fact("challenges.non-use.after")
-        is_too_early = non_use_period is not None and case.day <= add_term(use_due_from(case), non_use_period)
+        is_too_early = non_use_period is not None and case.day <= add_term(find_non_use_start(case), non_use_period)
         yield "challenge-too-early", is_too_early
     else:
         time_limit = _find_time_limit(act, ground, case)
         if isinstance(time_limit, Term):
-            yield "challenge-too-late", case.day >= after_period(case.dates.protected, time_limit, case.closing)
+            yield (
+                "challenge-too-late",
+                case.day >= find_day_after_period(case.dates.protected, time_limit, case.closing),
+            )
 
 
 def _find_time_limit(act: acts.Challenge | acts.Oppose, ground: str, case: EntryContext) -> object:
@@ -83,7 +94,7 @@ def _is_opposition_period_open(case: EntryContext) -> bool | None:
     return None if case.dates is None else case.day < case.dates.window_ends < NEVER
 
 
-def use_due_from(case: EntryContext) -> int:
+def find_non_use_start(case: EntryContext) -> int:
     """Return the day from which the initial period of non-use runs (Germany: MarkenG s. 26(5), 49(1))."""
     dates = case.dates
     assert dates is not None, case.record.name
@@ -107,17 +118,17 @@ def check_use(act: acts.Use, case: EntryContext) -> Reasons:
     yield "day-later", act.day > case.day
     yield "goods-outside-right", not case.classes.issuperset(act.part_of)
 
-    licensed_classes = licensed_to(act, case)
+    licensed_classes = find_licensed_classes(act, case)
     is_by_owner = act.by in {"", *record.parties}
     yield "not-owner", not is_by_owner and (licensed_classes is None or not licensed_classes.issuperset(act.part_of))
 
 
-def attacked(challenges: Collection[Attack], case: EntryContext) -> frozenset[int]:
+def find_challenged_classes(challenges: Collection[TrackedChallenge], case: EntryContext) -> frozenset[int]:
     """Return the classes that these challenges are directed against and that the part still has."""
     return case.classes & {nice_class for challenge in challenges for nice_class in challenge.goods or case.classes}
 
 
-def used(challenge: Attack, case: EntryContext) -> list[tuple[int, ...]]:
+def list_recent_uses(challenge: TrackedChallenge, case: EntryContext) -> list[tuple[int, ...]]:
     """List the classes of each use in this register that is recent enough to defeat a request for revocation.
 
     The list is empty for any ground other than non-use.
@@ -134,8 +145,8 @@ def used(challenge: Attack, case: EntryContext) -> list[tuple[int, ...]]:
 
 def check_decision(act: acts.Decide, case: EntryContext) -> Reasons:
     """Check a decision on a challenge. With no challenge pending or named, it refuses or grants the application."""
-    challenges = chosen(act, case)
-    yield "life-cycle", case.state not in LIVE and not challenges
+    challenges = find_decided_challenges(act, case)
+    yield "life-cycle", case.state not in LIVE_STATES and not challenges
     if not challenges and not act.challenge:
         check = check_refusal if act.upheld else check_grant
         yield from check(act, case)
@@ -147,20 +158,20 @@ def check_decision(act: acts.Decide, case: EntryContext) -> Reasons:
     ground = challenges[0].ground
     yield "challenge-not-named", len(challenges) > 1 and ground != "opposition"
     is_for_court = ground != "opposition" and case.fact(f"challenges.{ground}.decider") == "court"
-    yield "court-decides", is_for_court and case.office in case.book.courts.values() and not case.by_court
+    yield "court-decides", is_for_court and case.office in case.book.courts.values() and not case.is_signed_by_court
 
-    challenged_classes = attacked(challenges, case)
+    challenged_classes = find_challenged_classes(challenges, case)
     goods = frozenset(act.part_of) or challenged_classes
-    uses = used(challenges[0], case)
+    uses = list_recent_uses(challenges[0], case)
     yield "goods-outside-right", not goods <= challenged_classes
-    is_each_class_used = (any(overlap(use, (nice_class,)) for use in uses) for nice_class in goods)
+    is_each_class_used = (any(classes_overlap(use, (nice_class,)) for use in uses) for nice_class in goods)
     is_fully_used = bool(uses) and all(is_each_class_used)
     yield "use-on-record", act.upheld and is_fully_used and bool(goods or not case.record.scope)
 
     transfers_title = ground == "title" and act.upheld and (goods or not case.classes)
     if transfers_title:
         yield "frozen", any(case.record.parts[office].frozen_by for office in case.live - {case.office})
-        if goods < case.classes and goods < goods_at(case, case.live):
+        if goods < case.classes and goods < find_live_classes(case, case.live):
             allows_division = get_fact_value(case.law.fact("transfer.partial_goods", case.record.kind))
             yield "partial-not-allowed", not allows_division
         else:
@@ -169,8 +180,8 @@ def check_decision(act: acts.Decide, case: EntryContext) -> Reasons:
 
 def check_grant(act: acts.Grant | acts.Decide, case: EntryContext) -> Reasons:
     """Check a grant, which must wait for any publication, opposition period and opposition that come before it."""
-    yield "nothing-to-decide", case.state not in PENDING
-    yield "challenge-pending", isinstance(act, acts.Grant) and case.state in OPPOSED
+    yield "nothing-to-decide", case.state not in PENDING_STATES
+    yield "challenge-pending", isinstance(act, acts.Grant) and case.state in CONTESTED_STATES
     yield "window-open", case.state == "published" and _is_opposition_period_open(case)
     is_unpublished = case.state == "filed" and "advertise" in case.part.awaits
     yield "not-advertised", is_unpublished and case.fact("opposition.mode") is OppositionMode.PRE
@@ -184,9 +195,12 @@ def check_publication(_act: acts.Advertise, case: EntryContext) -> Reasons:
 def check_refusal(act: acts.Refuse | acts.Decide, case: EntryContext) -> Reasons:
     """Check an office's refusal of an application, or of a designation within its treaty's refusal period."""
     yield "goods-outside-right", not case.classes.issuperset(act.part_of)
-    too_late_from = refusal_over(case.book, case.office, case.record.kind, case.part.route, case.part.filed)
-    if case.state in PENDING:
-        yield "refusal-too-late", bool(case.part.awaits) and case.state not in OPPOSED and case.day >= too_late_from
+    too_late_from = find_refusal_period_end(case.book, case.office, case.record.kind, case.part.route, case.part.filed)
+    if case.state in PENDING_STATES:
+        yield (
+            "refusal-too-late",
+            bool(case.part.awaits) and case.state not in CONTESTED_STATES and case.day >= too_late_from,
+        )
     else:
         yield "nothing-to-decide", isinstance(act, acts.Decide) or too_late_from == NEVER
         yield "refusal-too-late", case.day >= too_late_from

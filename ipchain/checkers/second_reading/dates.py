@@ -8,14 +8,14 @@ registration *falls* when it ends together with its basis, the basic application
 
 from msgspec import Struct
 
-from ipchain.checkers.second_reading.duties import Due, Fee
-from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period, after_term
-from ipchain.checkers.second_reading.office_facts import OfficeFacts, Periods
+from ipchain.checkers.second_reading.duties import Fee, Instalment
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_day_after_period, find_day_after_term
+from ipchain.checkers.second_reading.office_facts import OfficeFacts, PeriodRules
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Term
 
 
-class Dates(Struct):
+class PartDates(Struct):
     """The legal dates of one right in one register.
 
     - `stage`: `published` or `protected`, from where time alone moves the part on. Empty if only an entry can.
@@ -26,7 +26,7 @@ class Dates(Struct):
     - `opened`: the day on which the office opened the part.
     """
 
-    law: Periods
+    law: PeriodRules
     stage: str = ""
     held: str = ""
     """The state in which the part waits for an entry of its office. Empty if it is not waiting."""
@@ -49,7 +49,7 @@ class Dates(Struct):
     """The day since which an opposition has been pending, or had been pending when the part ended."""
     ended: int = NEVER
     """The day on which an entry ended the part."""
-    follows: "Registration | None" = None
+    follows: "InternationalRegistration | None" = None
     shares_term: bool = False
     may_lack_classes: bool = False
     """True if a decision or surrender may have removed single classes, which then fell before the rest."""
@@ -57,11 +57,11 @@ class Dates(Struct):
     opened: int = 0
     lapses: int = NEVER
     """The day on which it lapses for the unpaid instalment `missed`. The lapse is effective from `lapse_counts`."""
-    missed: Due | None = None
+    missed: Instalment | None = None
     lapse_counts: int | None = NEVER
     """None if the law does not say."""
 
-    def renewal(self, fee: Fee) -> Due | None:
+    def renewal(self, fee: Fee) -> Instalment | None:
         """Return the instalment that renews the current term, or None if this part has no renewal of its own left."""
         if not self.law.renewable or self.shares_term or self.expires >= min(self.longest, NEVER - 1):
             return None
@@ -70,7 +70,7 @@ class Dates(Struct):
         surcharge_from = min(instalment.late[0], self.grace_ends)
         return instalment._replace(day=last_day, late=(surcharge_from,), over=self.grace_ends)
 
-    def ran_out(self) -> int | None:
+    def find_effective_end(self) -> int | None:
         """Return the first day without protection in law, for a part that has expired or lapsed.
 
         None for a designation, and where the lapse came after the end of the term.
@@ -83,9 +83,9 @@ class Dates(Struct):
             return self.lapse_counts or self.lapses
         return None
 
-    def ended_unprotected(self, day: int) -> bool:
+    def has_ended_unprotected(self, day: int) -> bool:
         """Return whether this designation fell with its international registration before it was protected."""
-        return self.fell(day) < self.protected
+        return self.find_fall_day(day) < self.protected
 
     @property
     def renewal_day(self) -> int:
@@ -96,7 +96,7 @@ class Dates(Struct):
     def grace_ends(self) -> int:
         """The end of the grace period for renewal. The last possible term has none."""
         has_grace = self.law.grace is not None and self.law.renewable and self.expires < self.longest
-        return after_period(self.renewal_day, self.law.grace, self.law.closing) if has_grace else self.expires
+        return find_day_after_period(self.renewal_day, self.law.grace, self.law.closing) if has_grace else self.expires
 
     def begin_term(self, day: int, registered: int = 0) -> None:
         """Start the first term on `day`. Some laws guarantee a minimum duration after the day `registered`."""
@@ -125,28 +125,28 @@ class Dates(Struct):
         """Return whether the window for renewal has opened by this day."""
         return add_term(day, self.law.renewal_opens or self.law.term) >= self.renewal_day
 
-    def takes_renewal(self, day: int) -> bool:
+    def accepts_renewal(self, day: int) -> bool:
         """Return whether the term can be renewed on this day."""
         return self.law.renewable and self.is_due(day) and day < self.grace_ends and self.expires < self.longest
 
     def _find_term_end(self, start: int, term: Term | None) -> int:
         law = self.law
-        return after_term(start, term, ends=law.ends) if law.counts_last_day else add_term(start, term)
+        return find_day_after_term(start, term, ends=law.ends) if law.counts_last_day else add_term(start, term)
 
-    def fell(self, day: int) -> int:
+    def find_fall_day(self, day: int) -> int:
         """Return the day on which the part falls with its international registration, as known on `day`, or `NEVER`."""
-        return self.follows.fell(day) if self.follows else NEVER
+        return self.follows.find_fall_day(day) if self.follows else NEVER
 
     def lives(self, day: int) -> bool:
         """Return whether, on this day, the part has not expired, lapsed or fallen with its basis."""
-        return self._find_stage_by_term(day) != "over" and day < min(self.lapses, self.fell(day))
+        return self._find_stage_by_term(day) != "over" and day < min(self.lapses, self.find_fall_day(day))
 
-    def stage_on(self, day: int) -> str:
+    def find_stage(self, day: int) -> str:
         """Return the stage that time alone has led to by this day.
 
         It is `published`, `protected`, `grace`, `over` or `fallen`, and empty if only an entry can move the part.
         """
-        fell_on = self.fell(day)
+        fell_on = self.find_fall_day(day)
         if self.stage and fell_on <= day and self._find_stage_by_term(fell_on) != "over":
             return "fallen"
         return self._find_stage_by_term(day)
@@ -170,16 +170,16 @@ class Dates(Struct):
         return "over"
 
 
-class Registration(Struct):
+class InternationalRegistration(Struct):
     """An international registration under the Madrid or Hague system.
 
     `keeper` is the office that renews it. It depends on the part with the dates `basis` until the day `independent`.
     `is_at_wipo` means that it was filed directly at WIPO, whose own part then serves as the basis.
     """
 
-    term: Dates
+    term: PartDates
     keeper: OfficeId
-    basis: Dates
+    basis: PartDates
     is_at_wipo: bool
     independent: int
     renounced: int = NEVER
@@ -188,7 +188,7 @@ class Registration(Struct):
         """Add one term, of the length that its treaty gives."""
         self.term.renew(self.term.law.term)
 
-    def fell(self, day: int) -> int:
+    def find_fall_day(self, day: int) -> int:
         """Return the day on which it falls with its basis or is renounced, as known on `day`, or `NEVER`."""
         basis = self.basis
         if self.renounced < NEVER:

@@ -9,11 +9,11 @@ An act's `part_of` lists the Nice classes that it concerns, and is empty for all
 from collections.abc import Callable, Collection
 from fractions import Fraction
 
-from ipchain.checkers.second_reading.designations import shuts_out
-from ipchain.checkers.second_reading.licences import granted, overlap
+from ipchain.checkers.second_reading.designations import is_route_closed_to
+from ipchain.checkers.second_reading.licences import build_licence, classes_overlap
 from ipchain.checkers.second_reading.office_facts import get_fact_value
-from ipchain.checkers.second_reading.proceedings import awaited
-from ipchain.checkers.second_reading.record import WIPO, Attack, EntryContext, Reasons, RightState
+from ipchain.checkers.second_reading.proceedings import list_non_use_challenges
+from ipchain.checkers.second_reading.record import WIPO, EntryContext, Reasons, RightState, TrackedChallenge
 from ipchain.names import OfficeId
 from ipchain.rights import actions as acts
 
@@ -41,19 +41,19 @@ def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
 
     # There is only one title, so the law of every register in which the right is assigned applies.
     offices = case.live.intersection(act.territory or case.live)
-    yield "goods-outside-right", not goods <= goods_at(case, offices)
+    yield "goods-outside-right", not goods <= find_live_classes(case, offices)
     routes = {record.parts[office].route for office in offices}
     if not act.territory:
         routes |= {designation.route for designation in record.asked.values()}
-    yield "not-entitled", any(shuts_out(route, act.homes, {act.assignee}, case) for route in routes)
+    yield "not-entitled", any(is_route_closed_to(route, act.homes, {act.assignee}, case) for route in routes)
     yield from _check_orders_and_consents(act, case, "assign", (act.assignor, act.assignee), offices)
 
     dividing_offices: tuple[OfficeId, ...] = ()  # those that must divide their part by classes
-    if is_sold_by_offices(act, case):
+    if is_territorial_assignment(act, case):
         if goods and any(record.classes(office) - goods for office in offices):
             dividing_offices = tuple(offices)
         yield "goods-outside-right", any(goods - record.classes(office) for office in dividing_offices)
-    elif goods and goods_at(case, case.live) - goods:
+    elif goods and find_live_classes(case, case.live) - goods:
         dividing_offices = (case.office,)
     permissions = (
         case.book.profiles[office].fact("transfer.partial_goods", record.kind) for office in dividing_offices
@@ -66,7 +66,7 @@ def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
         )
 
 
-def goods_at(case: EntryContext, offices: Collection[OfficeId]) -> frozenset[int]:
+def find_live_classes(case: EntryContext, offices: Collection[OfficeId]) -> frozenset[int]:
     """Return the classes that are live at any of these offices. While a designation is unanswered, all may be."""
     record = case.record
     if record.asked:
@@ -74,7 +74,7 @@ def goods_at(case: EntryContext, offices: Collection[OfficeId]) -> frozenset[int
     return frozenset[int]().union(*map(record.classes, offices))
 
 
-def is_sold_by_offices(act: acts.Assign, case: EntryContext) -> bool:
+def is_territorial_assignment(act: acts.Assign, case: EntryContext) -> bool:
     """Return whether the assignment is limited to a territory, so that the assignor keeps the right elsewhere."""
     if not act.territory:
         return False
@@ -147,7 +147,7 @@ def check_licence(act: acts.License, case: EntryContext) -> Reasons:
     yield "not-owner", not parent_licences
     yield "sublicence-not-recordable", get_fact_value(law.fact("licence.sublicence", record.kind)) is False
     yield "no-power-to-sublicense", not any(licence.act.sublicence for licence in parent_licences)
-    yield "beyond-parent-licence", granted(record.licences, act, case.office, case.day, by_owner=False) is None
+    yield "beyond-parent-licence", build_licence(record.licences, act, case.office, case.day, by_owner=False) is None
 
 
 def check_licence_end(act: acts.EndLicence, case: EntryContext) -> Reasons:
@@ -178,16 +178,16 @@ def check_surrender(act: acts.Surrender, case: EntryContext) -> Reasons:
     yield from _check_orders_and_consents(act, case, "surrender", (), (case.office,))
 
     goods = act.part_of or case.record.scope
-    stayed_classes = [challenge.surrendered for challenge in staying(act, case)]
+    stayed_classes = [challenge.surrendered for challenge in list_staying_challenges(act, case)]
     is_already_stayed = stayed_classes and all(
         classes is not None and classes.issuperset(goods) for classes in stayed_classes
     )
     yield "challenge-pending", None if is_already_stayed else False
 
 
-def staying(act: acts.Surrender, case: EntryContext) -> list[Attack]:
+def list_staying_challenges(act: acts.Surrender, case: EntryContext) -> list[TrackedChallenge]:
     """List the pending requests for revocation that stay this surrender (EUTMR Art. 57(2))."""
-    return awaited(act, case) if case.fact("challenges.non-use.stays_surrender") else []
+    return list_non_use_challenges(act, case) if case.fact("challenges.non-use.stays_surrender") else []
 
 
 # ---- what blocks any disposal -------------------------------------------------------------------
@@ -238,13 +238,17 @@ def _check_orders_and_consents(
 
         # A pledge by one of the other co-owners is not affected.
         pledges = (
-            interest for interest in interests if interest.sort == "pledge" and overlap(interest.goods, act.part_of)
+            interest
+            for interest in interests
+            if interest.sort == "pledge" and classes_overlap(interest.goods, act.part_of)
         )
         if any(pledge.debtor not in owners - acting_owners for pledge in pledges):
             groups_without_consent.append("pledgees")
 
         licences = (licence.act for licence in case.licences if office in licence.act.territory)
-        if any(licence.licensee not in consenting and overlap(licence.part_of, act.part_of) for licence in licences):
+        if any(
+            licence.licensee not in consenting and classes_overlap(licence.part_of, act.part_of) for licence in licences
+        ):
             groups_without_consent.append("licensees")
 
         fact_paths = (f"consent.{rule}.{group}" for rule in consent_rules for group in groups_without_consent)
@@ -295,8 +299,8 @@ def check_freeze(act: acts.Freeze, case: EntryContext) -> Reasons:
     """Check a freezing order. A court's order replaces the office's own, and only the court can enter it."""
     frozen_by = case.part.frozen_by
     courts = case.book.courts
-    yield "already-frozen", bool(frozen_by) and (not case.by_court or frozen_by in courts)
-    yield "order-of-court", not case.by_court and courts.get(OfficeId(act.by)) == case.office
+    yield "already-frozen", bool(frozen_by) and (not case.is_signed_by_court or frozen_by in courts)
+    yield "order-of-court", not case.is_signed_by_court and courts.get(OfficeId(act.by)) == case.office
 
 
 def check_unfreeze(_act: acts.Unfreeze, case: EntryContext) -> Reasons:

@@ -9,11 +9,11 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.checkers.entries import TAKES_EFFECT, fingerprint_in
-from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period
-from ipchain.checkers.second_reading.office_facts import closing_of, get_fact_value
-from ipchain.checkers.second_reading.record import LIVE, Book
-from ipchain.checkers.second_reading.shown import iso
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, find_fingerprint
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_day_after_period
+from ipchain.checkers.second_reading.office_facts import get_fact_value, read_closing_days
+from ipchain.checkers.second_reading.record import LIVE_STATES, RecordBook
+from ipchain.checkers.second_reading.shown import format_iso_day
 from ipchain.identity.confidential import Fingerprint
 from ipchain.names import Height, OfficeId
 from ipchain.rights import actions as acts
@@ -21,16 +21,16 @@ from ipchain.rights.legal_profile import Term
 from ipchain.scenario.sections.steps import Disclose, Prove, Step
 from ipchain.trace import ContentsTried, DepositShown, EntryExecuted, StepDecided
 
-Wrong = Iterator[tuple[str, dict[str, str]]]
+Violations = Iterator[tuple[str, dict[str, str]]]
 """Violations, each as the key of a sentence and the values of its placeholders."""
 
-JUDGED: Final = frozenset(
+JUDGED_REASONS: Final = frozenset(
     ("unknown-deposit", "erased", "not-a-reader", "not-depositor", "not-due-for-release", "deferment-too-long")
 )
 """The reasons for which this module knows every cause, so that a refusal without such a cause is a violation."""
 
 
-class Kept(Struct):
+class DepositState(Struct):
     """One deposit, made by the party `by` on `day`. A deposit whose entry was refused has no holders.
 
     `height` is that of its newest entry. `readers` are the offices that it names, and `holders` those that have been
@@ -53,31 +53,31 @@ class Kept(Struct):
 class DepositRules:
     """Tracks every deposit on one ledger, and which of its offices hold the contents of other ledgers' deposits."""
 
-    def __init__(self, book: Book, steps: Iterable[Step]) -> None:
+    def __init__(self, book: RecordBook, steps: Iterable[Step]) -> None:
         self._book = book
         self._steps = {step.id: step for step in steps}
-        self._deposits: dict[tuple[OfficeId, str], Kept] = {}
+        self._deposits: dict[tuple[OfficeId, str], DepositState] = {}
         """By the depositing office and the reference of its entry."""
         self._foreign_reads: set[tuple[OfficeId, OfficeId, str]] = set()
         """(reading office, depositing office, reference) for each deposit of another ledger that was read here."""
 
-    def executed(self, act: acts.Action, event: EntryExecuted) -> Wrong:
+    def executed(self, act: acts.Action, event: EntryExecuted) -> Violations:
         """Apply an entry that concerns a deposit, and yield a violation if it was wrongly accepted or refused."""
-        is_accepted = event.outcome in TAKES_EFFECT
+        is_accepted = event.outcome in EFFECTIVE_OUTCOMES
         if isinstance(act, acts.HandOut | acts.Publish | acts.Erase):
             reasons = [reason for reason, applies in self._check_change(act, event) if applies]
             if is_accepted and not reasons:
                 self._apply_change(act, event)
-        elif fingerprint := fingerprint_in(event.body):
+        elif fingerprint := find_fingerprint(event.body):
             reasons = [reason for reason, applies in self._check_new_deposit(act, fingerprint, event) if applies]
-            deposit = self._build_deposit(act, fingerprint, event) if is_accepted else Kept(event.height)
+            deposit = self._build_deposit(act, fingerprint, event) if is_accepted else DepositState(event.height)
             self._deposits.setdefault((event.signer, event.reference), deposit)
         else:
             return
 
         if is_accepted and reasons:
             yield "deposit-taken", {"step": event.reference, "reason": reasons[0]}
-        elif event.reason in JUDGED and event.reason not in reasons:
+        elif event.reason in JUDGED_REASONS and event.reason not in reasons:
             yield "deposit-refused", {"step": event.reference, "reason": event.reason}
 
     def _check_new_deposit(
@@ -122,19 +122,21 @@ class DepositRules:
             yield "not-depositor", is_other_office
             yield "not-owner", act.by not in {"", deposit.by, *(party for party, _, _ in event.owners)}
             yield "not-due-for-release", is_release_by_office and book.today < deposit.release
-            yield "life-cycle", is_release_by_office and event.status_before not in {"", *LIVE}
+            yield "life-cycle", is_release_by_office and event.status_before not in {"", *LIVE_STATES}
 
-    def _build_deposit(self, act: acts.Action, fingerprint: Fingerprint, event: EntryExecuted) -> Kept:
+    def _build_deposit(self, act: acts.Action, fingerprint: Fingerprint, event: EntryExecuted) -> DepositState:
         today = self._book.today
         terms = fingerprint.terms
         readers = frozenset((event.signer, *fingerprint.readers))
         holders = {event.signer} if terms.has_code else set(readers)
         depositor = getattr(act, "by", "") if event.verb == "deposit" else ""
-        deposit = Kept(event.height, act.right, depositor, today, readers, holders, terms.has_code)
+        deposit = DepositState(event.height, act.right, depositor, today, readers, holders, terms.has_code)
 
         if terms.release:
             register = event.changed[0] if event.changed else event.signer
-            deposit.release = after_period(today, Term(*terms.release), closing_of(self._book.profiles[register]))
+            deposit.release = find_day_after_period(
+                today, Term(*terms.release), read_closing_days(self._book.profiles[register])
+            )
         if terms.erase_after:
             deposit.erased = min(NEVER, add_term(today, Term(*terms.erase_after)) + 1)
         return deposit
@@ -150,7 +152,7 @@ class DepositRules:
         elif is_secret:
             deposit.published = self._book.today
 
-    def tried(self, event: ContentsTried, height: Height, day: int) -> Wrong:
+    def tried(self, event: ContentsTried, height: Height, day: int) -> Violations:
         """Check that an office whose ledger has this height cannot read erased contents, or any not meant for it."""
         if event.came_of_it != "read":
             return
@@ -166,14 +168,14 @@ class DepositRules:
         elif event.office not in deposit.holders and deposit.published == NEVER:
             yield "deposit-leaked", {"office": event.office, "step": event.act}
 
-    def shown(self, event: DepositShown, height: Height, day: int) -> Wrong:
+    def shown(self, event: DepositShown, height: Height, day: int) -> Violations:
         """Check the holders and dates that an office reports for a deposit, if it has all entries on that deposit.
 
         An office may hold the contents of another ledger's deposit only as far as its own copy of the deposit allows.
         The guarantee `same-record` checks that copy.
         """
         if (event.office, event.entered_by, event.act) in self._foreign_reads:
-            if event.erased_on and event.erased_on <= iso(day):
+            if event.erased_on and event.erased_on <= format_iso_day(day):
                 yield "deposit-not-erased", {"office": event.office, "step": event.act}
             elif event.office not in event.holders and not event.published_on:
                 yield "deposit-leaked", {"office": event.office, "step": event.act}
@@ -182,14 +184,14 @@ class DepositRules:
         if deposit is None or height < deposit.height:
             return
         ordinals = (deposit.day, deposit.release, deposit.published, deposit.erased)
-        expected_dates = (iso(ordinal) if ordinal < NEVER else "" for ordinal in ordinals)
+        expected_dates = (format_iso_day(ordinal) if ordinal < NEVER else "" for ordinal in ordinals)
         reported_dates = (event.day, event.release_on, event.published_on, event.erased_on)
         expected = ", ".join(field or "-" for field in (*sorted(deposit.holders), *expected_dates))
         reported = ", ".join(field or "-" for field in (*sorted(event.holders), *reported_dates))
         if reported != expected:
             yield "deposit-shown", {"office": event.office, "step": event.act, "said": reported, "due": expected}
 
-    def decided(self, event: StepDecided) -> Wrong:
+    def decided(self, event: StepDecided) -> Violations:
         """Check a step that discloses or proves contents: it must detect exactly altered texts and wrong codes."""
         step = self._steps.get(event.step)
         act = step.act if step else None

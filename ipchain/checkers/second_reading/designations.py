@@ -13,15 +13,15 @@ from msgspec.structs import replace
 from ipchain.checkers.second_reading import periods, priority, proceedings
 from ipchain.checkers.second_reading.office_facts import get_fact_value
 from ipchain.checkers.second_reading.record import (
-    PENDING,
-    STAGES,
+    PENDING_STATES,
+    STAGE_BY_STATE,
     WIPO,
     Asked,
-    Book,
     EntryContext,
     Part,
+    RecordBook,
     RightState,
-    awaited_at,
+    find_awaited_verbs,
 )
 from ipchain.names import OfficeId
 from ipchain.rights import actions as acts
@@ -30,14 +30,14 @@ from ipchain.rights import clauses
 _USUAL_ROUTE: Final = {"trade-mark": "madrid", "patent": "pct", "design": "hague"}
 
 
-def route_of(act: acts.Extend, case: EntryContext) -> str:
+def get_route(act: acts.Extend, case: EntryContext) -> str:
     """Return the route that an extension names, or else the usual route for its kind of right."""
     return act.route or _USUAL_ROUTE.get(case.event.kind, "")
 
 
-def route_to(office: OfficeId, act: acts.Extend, case: EntryContext) -> str:
+def find_route_to(office: OfficeId, act: acts.Extend, case: EntryContext) -> str:
     """Return the treaty route by which an extension reaches an office, or an empty string if it goes directly."""
-    route = route_of(act, case)
+    route = get_route(act, case)
     law = case.book.laws[office]
     if route == "direct" or not law.profile.is_known or not law.profile.has(clauses.ROUTES):
         return ""
@@ -45,7 +45,9 @@ def route_to(office: OfficeId, act: acts.Extend, case: EntryContext) -> str:
     return "" if is_non_member else route
 
 
-def shuts_out(route: str, homes: Iterable[tuple[str, str]], parties: Container[str], case: EntryContext) -> bool:
+def is_route_closed_to(
+    route: str, homes: Iterable[tuple[str, str]], parties: Container[str], case: EntryContext
+) -> bool:
     """Return whether one of these parties may not use the route, because its home is outside the treaty.
 
     `homes` pairs parties with their homes. Sources: Madrid Protocol Art. 2(1); Hague Geneva Act Art. 3.
@@ -54,17 +56,19 @@ def shuts_out(route: str, homes: Iterable[tuple[str, str]], parties: Container[s
     return any(party in parties and home in non_members for party, home in homes)
 
 
-def as_meant(act: acts.Extend, case: EntryContext) -> acts.Extend:
+def resolve_route(act: acts.Extend, case: EntryContext) -> acts.Extend:
     """Make an extension without a route direct if the treaty is closed to an owner, or the office's law is unknown."""
     if act.route:
         return act
-    is_treaty_closed = shuts_out(route_of(act, case), act.homes, case.record.parties, case) and WIPO not in act.to
+    is_treaty_closed = (
+        is_route_closed_to(get_route(act, case), act.homes, case.record.parties, case) and WIPO not in act.to
+    )
     if is_treaty_closed or not case.book.laws[case.event.signer].profile.is_known:
         return replace(act, route="direct")
     return act
 
 
-def designate(act: acts.Extend, case: EntryContext) -> None:
+def apply_extension(act: acts.Extend, case: EntryContext) -> None:
     """Apply an accepted extension. The first Madrid or Hague designation creates the international registration."""
     book = case.book
     record = case.record
@@ -75,24 +79,26 @@ def designate(act: acts.Extend, case: EntryContext) -> None:
         return
 
     for office in act.to:
-        route = route_to(office, act, case)
-        refusal_period_end = periods.refusal_over(book, office, record.kind, route, case.day)
-        designation = Asked(case.day, route, refusal_over=refusal_period_end, awaits=awaited_at(office, act.awaits))
-        record.asked[office] = priority.of_designation(act, designation, case)
+        route = find_route_to(office, act, case)
+        refusal_period_end = periods.find_refusal_period_end(book, office, record.kind, route, case.day)
+        designation = Asked(
+            case.day, route, refusal_over=refusal_period_end, awaits=find_awaited_verbs(office, act.awaits)
+        )
+        record.asked[office] = priority.add_designation_priority(act, designation, case)
         if route not in periods.TREATY_TERMS or record.treaty:
             continue
 
         record.treaty = route
         record.basis = case.office
         if case.office != WIPO:
-            record.independent = periods.independent_from(route, case)
+            record.independent = periods.find_independence_day(route, case)
         if case.dates is None:
             record.leave("periods-unknown", contents=False)
         else:
-            periods.registration(case, case.office, route)
+            periods.ensure_international_registration(case, case.office, route)
 
 
-def accept_tacitly(record: RightState, book: Book) -> None:
+def accept_tacitly(record: RightState, book: RecordBook) -> None:
     """Protect the right wherever the refusal period has ended in silence (Madrid Protocol Art. 4(1)(a), 5(5))."""
     for office, designation in record.asked.items():
         accepted_on = designation.refusal_over
@@ -102,13 +108,13 @@ def accept_tacitly(record: RightState, book: Book) -> None:
         part = designation.part("registered")
         record.parts[office] = replace(part, protected_by_silence=accepted_on, awaits=frozenset())
         if not record.periods_gap:
-            dates = periods.begin(book, record, office, designation, accepted_on)
+            dates = periods.begin_periods(book, record, office, designation, accepted_on)
             dates.stage = "protected"
             dates.window_ends = dates.protected = accepted_on
-            periods.date_lapse(book, record, office)
+            periods.update_lapse_day(book, record, office)
 
 
-def answer(act: acts.Answer, case: EntryContext) -> Asked | None:
+def apply_answer(act: acts.Answer, case: EntryContext) -> Asked | None:
     """Apply an office's answer to its designation. Return the designation if that opens a part, else None.
 
     Challenges and interests from an earlier part at the same office do not pass to the new one.
@@ -124,7 +130,7 @@ def answer(act: acts.Answer, case: EntryContext) -> Asked | None:
     starts_afresh = opens_part and is_new_designation and case.law.has(clauses.FRESH_PART)
     replaces_part = case.state and (opens_part or case.state != state_after)
     if starts_afresh or replaces_part:
-        proceedings.lapse(case)
+        proceedings.lapse_challenges(case)
     if designation is None or not opens_part:
         return None
 
@@ -136,18 +142,18 @@ def answer(act: acts.Answer, case: EntryContext) -> Asked | None:
     record.parts[office] = designation.part() if act.accept else Part("", case.day)
     if act.accept and designation.inherits:
         _inherit_parent_part(record, office, case.book)
-    elif not record.periods_gap and state_after in {*STAGES, *PENDING}:
-        periods.begin(case.book, record, office, designation, case.day)
+    elif not record.periods_gap and state_after in {*STAGE_BY_STATE, *PENDING_STATES}:
+        periods.begin_periods(case.book, record, office, designation, case.day)
     return designation
 
 
-def _inherit_parent_part(record: RightState, office: OfficeId, book: Book) -> None:
+def _inherit_parent_part(record: RightState, office: OfficeId, book: RecordBook) -> None:
     """Give a split-off right a copy of its parent's part at this office, or stop tracking it if that is unknown."""
     parent = book.known(record.parent)
     if parent is None or office not in parent.parts:
         record.leave("basis")
         return
     record.parts[office] = deepcopy(parent.parts[office])
-    periods.rest_on_own_parts(record)
+    periods.relink_international_registration(record)
     if parent.periods_gap:
         record.leave("basis", contents=False)

@@ -12,13 +12,22 @@ from datetime import date
 from typing import Final, NamedTuple
 
 from ipchain.checkers.second_reading import licences
-from ipchain.checkers.second_reading.designations import route_of
+from ipchain.checkers.second_reading.designations import get_route
 from ipchain.checkers.second_reading.duties import as_renewal
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period, priority_over
+from ipchain.checkers.second_reading.legal_days import NEVER, find_day_after_period, find_day_after_priority_period
 from ipchain.checkers.second_reading.office_facts import get_fact_value
-from ipchain.checkers.second_reading.record import ENDED, LIVE, OPPOSED, OVER, PENDING, STAGES, UNSEEN, EntryContext
+from ipchain.checkers.second_reading.record import (
+    CONTESTED_STATES,
+    ENDED_BY_ENTRY_STATES,
+    LIVE_STATES,
+    PENDING_STATES,
+    STAGE_BY_STATE,
+    TERMINAL_STATES,
+    UNSEEN,
+    EntryContext,
+)
 from ipchain.checkers.second_reading.refusals import has_rule
-from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, Reader, Tracker
+from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, TrackedGuarantee, Tracker
 from ipchain.names import Micros, OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
@@ -26,7 +35,7 @@ from ipchain.rights.legal_profile import LegalProfile, OppositionMode, Term
 from ipchain.trace import BlockCommitted, DecisionEnacted
 
 
-class Rule(NamedTuple):
+class PeriodCheck(NamedTuple):
     """A period that applies to an entry: the `reason` for refusal if it is missed, and whether it was met (`is_kept`).
 
     `may_refuse` allows that refusal even though the period was met, for a cause that is not checked here. With
@@ -39,11 +48,11 @@ class Rule(NamedTuple):
     is_claim: bool = False
 
 
-class DueDates(Reader):
+class DueDates(TrackedGuarantee):
     """Checks each entry, and the states before and after it, against the legal periods of its right.
 
-    `start`, if given, is the legal date that bounds the dates of entries (`scenario.times.latest_start`). `abroad` has
-    the law of the offices on linked ledgers, whose parts are checked on their own ledger.
+    `start`, if given, is the legal date that bounds the dates of entries (`scenario.times.find_latest_start_date`).
+    `abroad` has the law of the offices on linked ledgers, whose parts are checked on their own ledger.
     """
 
     name: Final = "due-dates"
@@ -67,13 +76,13 @@ class DueDates(Reader):
             return
         if not record.owners and not isinstance(act, acts.Register):
             return  # there is no such right
-        if self.tracker.has_other_law(event.height):
+        if self.tracker.has_law_changed(event.height):
             self.miss(record.name, "law-changed")
             return
 
         if not (has_rule(act) or event.verb in acts.DEPOSIT_VERBS):
             self.miss(record.name, UNKNOWN_ACT)
-        elif record.owners and (record.periods_gap or (case.state in LIVE and case.dates is None)):
+        elif record.owners and (record.periods_gap or (case.state in LIVE_STATES and case.dates is None)):
             self.miss(record.name, "periods-unknown" if record.periods_gap in {"", UNSEEN} else record.periods_gap)
         if record.periods_gap and not isinstance(act, acts.Register):
             return
@@ -100,7 +109,7 @@ class DueDates(Reader):
     def _report_violation(self, now: Micros, case: EntryContext, key: str, **facts: str) -> None:
         event = case.event
         facts |= {"day": date.fromordinal(case.day).isoformat(), "register": case.office, "right": event.right}
-        self.tally.break_(now, key, (event.office,), ((now, event),), verb=event.verb, **facts)
+        self.tally.record_violation(now, key, (event.office,), ((now, event),), verb=event.verb, **facts)
 
 
 def _fits_periods(state: str, case: EntryContext) -> bool:
@@ -109,33 +118,33 @@ def _fits_periods(state: str, case: EntryContext) -> bool:
     if dates is None:
         return True
     if state and dates.lapses <= case.day:
-        return state in OVER
-    if dates.held and state not in {dates.held, "", *OVER}:
+        return state in TERMINAL_STATES
+    if dates.held and state not in {dates.held, "", *TERMINAL_STATES}:
         return False
 
     if not dates.stage:
         # Only a missed duty ends a part that awaits a decision, and this part has not missed one.
         has_duties = any(office == case.office for office, _ in case.record.fees)
-        has_ended_by_itself = state in OVER and case.part.state not in OVER
+        has_ended_by_itself = state in TERMINAL_STATES and case.part.state not in TERMINAL_STATES
         return not (has_duties and has_ended_by_itself and dates.follows is None)
     if not state and dates.follows and case.day < case.book.ledger_day:
         return True  # the entry may be backdated to before a tacit acceptance
 
-    shown_stage = "fallen" if dates.follows and state in ENDED else STAGES.get(state)
-    return dates.stage_on(case.day) == shown_stage
+    shown_stage = "fallen" if dates.follows and state in ENDED_BY_ENTRY_STATES else STAGE_BY_STATE.get(state)
+    return dates.find_stage(case.day) == shown_stage
 
 
-def _list_periods(act: acts.Action, case: EntryContext) -> Iterator[Rule]:
+def _list_periods(act: acts.Action, case: EntryContext) -> Iterator[PeriodCheck]:
     """Yield the periods that apply to an entry, each with whether the entry met it."""
     if case.is_receipt_recent is not None:
-        yield Rule("receipt-too-old", case.is_receipt_recent)
+        yield PeriodCheck("receipt-too-old", case.is_receipt_recent)
     if not case.law.is_known and isinstance(act, acts.Register | acts.Oppose | acts.Challenge | acts.Renew | acts.Pay):
         # An office whose law is unknown has no such periods, so it must not refuse an entry for them.
-        yield Rule("priority-too-late", is_kept=True)
-        yield Rule("window-closed", is_kept=True)
+        yield PeriodCheck("priority-too-late", is_kept=True)
+        yield PeriodCheck("window-closed", is_kept=True)
         return
     if isinstance(act, acts.Assign | acts.License | acts.Pledge):
-        yield Rule("contract-later", act.signed_on <= case.day)
+        yield PeriodCheck("contract-later", act.signed_on <= case.day)
 
     match act:
         case acts.Register():
@@ -156,101 +165,103 @@ def _list_periods(act: acts.Action, case: EntryContext) -> Iterator[Rule]:
             pass
 
 
-def _check_filing(act: acts.Register, case: EntryContext) -> Iterator[Rule]:
+def _check_filing(act: acts.Register, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check the time for priority (Paris Convention Art. 4C) and transformation (Madrid Protocol Art. 9quinquies)."""
     closing_days = case.book.laws[case.office].closing
-    if first_filing := case.book.dated(act.priority_of):
-        is_in_time = case.day < priority_over(first_filing.filed, act.kind, closing_days)
-        yield Rule("priority-too-late", is_in_time, is_claim=case.law.has(clauses.ROUTES))
+    if first_filing := case.book.find_with_periods(act.priority_of):
+        is_in_time = case.day < find_day_after_priority_period(first_filing.filed, act.kind, closing_days)
+        yield PeriodCheck("priority-too-late", is_in_time, is_claim=case.law.has(clauses.ROUTES))
 
-    transformed_right = case.book.dated(act.transforms)
+    transformed_right = case.book.find_with_periods(act.transforms)
     international = transformed_right.international if transformed_right else None
     if international:
-        is_in_time = case.day < after_period(international.fell(case.day), Term(months=3), closing_days)
-        yield Rule("route-closed", is_in_time, may_refuse=international.basis.may_lack_classes)
+        is_in_time = case.day < find_day_after_period(
+            international.find_fall_day(case.day), Term(months=3), closing_days
+        )
+        yield PeriodCheck("route-closed", is_in_time, may_refuse=international.basis.may_lack_classes)
 
 
-def _check_extension(act: acts.Extend, case: EntryContext) -> Iterator[Rule]:
+def _check_extension(act: acts.Extend, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check that a PCT national phase is still open at some office, and an international registration is in force."""
-    if case.law.has(clauses.NATIONAL_PHASE) and route_of(act, case) == "pct":
+    if case.law.has(clauses.NATIONAL_PHASE) and get_route(act, case) == "pct":
         offices = (office for office in act.to if office in case.book.laws)
-        yield Rule("route-closed", any(case.day < _find_national_phase_end(case, office) for office in offices))
+        yield PeriodCheck("route-closed", any(case.day < _find_national_phase_end(case, office) for office in offices))
 
     international = case.record.international
-    if international and case.state in {*ENDED, "expired"}:
-        ends_on = min(international.fell(case.day), international.term.grace_ends)
-        yield Rule("life-cycle", case.day < ends_on, may_refuse=True)
+    if international and case.state in {*ENDED_BY_ENTRY_STATES, "expired"}:
+        ends_on = min(international.find_fall_day(case.day), international.term.grace_ends)
+        yield PeriodCheck("life-cycle", case.day < ends_on, may_refuse=True)
 
 
-def _check_answer(act: acts.Answer, case: EntryContext) -> Iterator[Rule]:
+def _check_answer(act: acts.Answer, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check the refusal period (Madrid Protocol Art. 5(2)) and the entry into a national phase (PCT Art. 22)."""
     designation = case.record.asked.get(case.office)
     if designation is not None and not case.record.is_protected_by_silence(case.office):
-        yield Rule("refusal-too-late", is_kept=True)
+        yield PeriodCheck("refusal-too-late", is_kept=True)
         if designation.route == "pct" and act.accept:
-            yield Rule("route-closed", designation.day < _find_national_phase_end(case, case.office))
+            yield PeriodCheck("route-closed", designation.day < _find_national_phase_end(case, case.office))
 
 
 def _find_national_phase_end(case: EntryContext, office: OfficeId) -> int:
     """Return the first day that is too late to enter this office's national phase; `NEVER` if its law is unknown."""
     law = case.book.laws[office]
     period = (law.value("pct.national_phase") or Term(months=30)) if law.profile.is_known else None
-    return after_period(case.record.priority_day, period, law.closing)
+    return find_day_after_period(case.record.priority_day, period, law.closing)
 
 
-def _check_renewal(case: EntryContext) -> Iterator[Rule]:
+def _check_renewal(case: EntryContext) -> Iterator[PeriodCheck]:
     """Check that a renewal is due. The office that keeps an international registration may renew that or its part."""
     dates = case.dates
     international = case.record.international
     if international is not None and international.keeper == case.office:
         is_part_due = dates is not None and not dates.shares_term and dates.is_due(case.day)
-        yield Rule("too-early", is_part_due or international.term.is_due(case.day), may_refuse=not is_part_due)
+        yield PeriodCheck("too-early", is_part_due or international.term.is_due(case.day), may_refuse=not is_part_due)
     elif dates is not None:
-        yield Rule("renewed-centrally", not dates.shares_term)
-        yield Rule("too-early", dates.is_due(case.day))
-        yield Rule("longest-term-reached", dates.expires < dates.longest)
+        yield PeriodCheck("renewed-centrally", not dates.shares_term)
+        yield PeriodCheck("too-early", dates.is_due(case.day))
+        yield PeriodCheck("longest-term-reached", dates.expires < dates.longest)
 
 
-def _check_opposition(case: EntryContext) -> Iterator[Rule]:
+def _check_opposition(case: EntryContext) -> Iterator[PeriodCheck]:
     """Check the opposition period, which runs before or after registration depending on the office."""
     dates = case.dates
     if dates is None or dates.held in {"filed", "examination"}:
         return
 
     if dates.law.mode is OppositionMode.POST:
-        is_protected = dates.stage_on(case.day) == "protected"
-        can_be_opposed = is_protected or (case.law.has(clauses.CHALLENGES) and case.state in OPPOSED)
+        is_protected = dates.find_stage(case.day) == "protected"
+        can_be_opposed = is_protected or (case.law.has(clauses.CHALLENGES) and case.state in CONTESTED_STATES)
     else:
-        can_be_opposed = case.state in PENDING
-    yield Rule("window-closed", can_be_opposed and case.day < dates.window_ends)
+        can_be_opposed = case.state in PENDING_STATES
+    yield PeriodCheck("window-closed", can_be_opposed and case.day < dates.window_ends)
 
 
-def _check_payment(act: acts.Pay, case: EntryContext) -> Iterator[Rule]:
+def _check_payment(act: acts.Pay, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check that an instalment of the fee is outstanding and already payable."""
     if case.dates is None:
         return
     fee = case.book.fee(case.record, case.office, act.duty)
     if fee.is_known:
-        instalment = fee.payable(case.part.life, case.day)
-        yield Rule("nothing-owed", instalment is not None)
-        yield Rule("too-early", instalment is None or instalment.opens <= case.day)
+        instalment = fee.find_payable_instalment(case.part.life, case.day)
+        yield PeriodCheck("nothing-owed", instalment is not None)
+        yield PeriodCheck("too-early", instalment is None or instalment.opens <= case.day)
 
 
-def _check_licence(act: acts.License, case: EntryContext) -> Iterator[Rule]:
+def _check_licence(act: acts.License, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check a licence's term against its parent licence, the right's maximum duration, and exclusive licences."""
     record = case.record
     is_by_owner = act.licensor in record.parties
-    new_licence = licences.granted(record.licences, act, case.office, case.day, by_owner=is_by_owner)
+    new_licence = licences.build_licence(record.licences, act, case.office, case.day, by_owner=is_by_owner)
     if not is_by_owner:
-        yield Rule("not-owner", any(licence.act.licensee == act.licensor for licence in case.licences))
-        yield Rule("beyond-parent-licence", new_licence is not None)
+        yield PeriodCheck("not-owner", any(licence.act.licensee == act.licensor for licence in case.licences))
+        yield PeriodCheck("beyond-parent-licence", new_licence is not None)
     if new_licence is None:
         return
 
     territory_dates = [record.dates(office) for office in act.territory]
     right_ends = min((dates.longest for dates in territory_dates if dates is not None), default=NEVER)
     is_within_right = new_licence.until <= right_ends or new_licence.until == NEVER
-    yield Rule("term-beyond-right", is_within_right, may_refuse=None in territory_dates)
+    yield PeriodCheck("term-beyond-right", is_within_right, may_refuse=None in territory_dates)
 
     if get_fact_value(case.law.fact("licence.exclusivity_blocks", record.kind)):
         # A backdated entry may conflict with a licence that begins after its own day, so whole terms are compared.
@@ -261,7 +272,7 @@ def _check_licence(act: acts.License, case: EntryContext) -> Iterator[Rule]:
             if max(licence.begins, new_licence.begins) < min(licence.until, new_licence.until)
         ]
         has_conflict = new_licence.parent is None and any(_are_in_conflict(rival.act, act) for rival in rivals)
-        yield Rule("exclusive-conflict", not has_conflict, may_refuse=bool(rivals))
+        yield PeriodCheck("exclusive-conflict", not has_conflict, may_refuse=bool(rivals))
 
 
 def _are_in_conflict(first: acts.License, second: acts.License) -> bool:
@@ -269,5 +280,5 @@ def _are_in_conflict(first: acts.License, second: acts.License) -> bool:
     return (
         (first.licensor, first.licensee) != (second.licensor, second.licensee)
         and not set(first.territory).isdisjoint(second.territory)
-        and licences.overlap(first.part_of, second.part_of)
+        and licences.classes_overlap(first.part_of, second.part_of)
     )

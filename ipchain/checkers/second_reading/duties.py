@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from msgspec import Struct
 
-from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_day_after_period
 from ipchain.checkers.second_reading.office_facts import OfficeFacts
 from ipchain.rights.actions import Action, Pay, Renew
 from ipchain.rights.legal_profile import Term
@@ -21,7 +21,7 @@ from ipchain.rights.legal_profile import Term
 _Act = TypeVar("_Act", bound=Action | None)
 
 
-class Life(NamedTuple):
+class PartTimeline(NamedTuple):
     """The days on which the fees of a right in one register depend.
 
     `opened` is the day on which the office took the right in, and `longest` the end of its maximum duration. `granted`
@@ -34,7 +34,7 @@ class Life(NamedTuple):
     longest: int
 
 
-class Due(NamedTuple):
+class Instalment(NamedTuple):
     """One instalment of a duty, which is due on `day` and payable from the day `opens`.
 
     `late` has each day from which a further surcharge is owed. `over` is the first day on which payment is too late.
@@ -78,7 +78,7 @@ class Fee(Struct):
         """Whether the legal profile gives enough facts to compute the due dates."""
         return all(self.fact(key) is not None for key in ("due", "runs_from", "grace"))
 
-    def next(self, timeline: Life) -> Due | None:
+    def next(self, timeline: PartTimeline) -> Instalment | None:
         """Find the first instalment that is tracked and unpaid."""
         earliest_day = max(self.since, timeline.opened, self.paid + 1)
         if earliest_day >= NEVER:
@@ -88,7 +88,7 @@ class Fee(Struct):
                 return instalment
         return None
 
-    def payable(self, timeline: Life, today: int) -> Due | None:
+    def find_payable_instalment(self, timeline: PartTimeline, today: int) -> Instalment | None:
         """Find the instalment that a payment made today is for.
 
         The first payment of a duty that is not yet tracked prefers an instalment without a surcharge.
@@ -96,7 +96,7 @@ class Fee(Struct):
         if self.since < NEVER:
             return self.next(timeline)
 
-        overdue: Due | None = None
+        overdue: Instalment | None = None
         for instalment in self._list_instalments(timeline):
             if overdue is not None:
                 return instalment if instalment.opens <= today else overdue
@@ -106,7 +106,7 @@ class Fee(Struct):
                 overdue = instalment
         return overdue
 
-    def _list_instalments(self, timeline: Life) -> Iterator[Due]:
+    def _list_instalments(self, timeline: PartTimeline) -> Iterator[Instalment]:
         """Yield the instalments in order: those that the profile lists, then one more after each interval."""
         listed_terms = self.fact("due")
         interval = self.fact("every")
@@ -133,7 +133,7 @@ class Fee(Struct):
             if owed_while != "protected" or instalment.day >= timeline.granted:
                 yield instalment
 
-    def due(self, number: int, start: int, term: Term) -> Due:
+    def due(self, number: int, start: int, term: Term) -> Instalment:
         """Build the instalment that falls due `term` after the day `start`."""
 
         def shift_due_day(offset: Term | None, sign: int = 1, extra_months: int = 0) -> int:
@@ -151,7 +151,7 @@ class Fee(Struct):
             return day
 
         def find_first_late_day(last_day: int) -> int:
-            return after_period(last_day, Term(), self.law.closing)
+            return find_day_after_period(last_day, Term(), self.law.closing)
 
         lead_times = self.fact("opens")
         opens = shift_due_day(lead_times[min(number, len(lead_times) - 1)], sign=-1) if lead_times else 0
@@ -162,7 +162,7 @@ class Fee(Struct):
             for months in range(max(surcharge_steps, 1))
         )
         grace_end = shift_due_day(self.fact("grace"))
-        return Due(
+        return Instalment(
             number=number,
             day=shift_due_day(None),
             opens=opens,
@@ -172,7 +172,7 @@ class Fee(Struct):
             grace_end=grace_end,
         )
 
-    def price(self, instalment: Due, class_count: int, today: int) -> tuple[int, bool]:
+    def compute_price(self, instalment: Instalment, class_count: int, today: int) -> tuple[int, bool]:
         """Return the least amount that must be paid today, and whether that is the exact price."""
         amounts = self.fact("amount")
         surcharge = self.fact("surcharge")

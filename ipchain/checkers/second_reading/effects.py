@@ -23,26 +23,26 @@ from ipchain.checkers.second_reading import (
 )
 from ipchain.checkers.second_reading.legal_days import NEVER, add_term
 from ipchain.checkers.second_reading.record import (
-    LIVE,
-    PENDING,
+    LIVE_STATES,
+    PENDING_STATES,
     WIPO,
     Asked,
-    Attack,
-    Claim,
     Deal,
     EntryContext,
     Interest,
     Part,
+    PriorityClaim,
     RightState,
-    awaited_at,
+    TrackedChallenge,
+    find_awaited_verbs,
 )
-from ipchain.checkers.second_reading.shares import Owners, after_sale, same_owners
+from ipchain.checkers.second_reading.shares import Owners, are_same_owners, find_owners_after_sale
 from ipchain.names import OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights.legal_profile import Kind
 
 
-def filed(act: acts.Register, case: EntryContext) -> RightState:
+def build_filed_record(act: acts.Register, case: EntryContext) -> RightState:
     """Build the record of the right that a filing applies for, with its claim of priority or transformation."""
     book = case.book
     day = case.day
@@ -51,32 +51,32 @@ def filed(act: acts.Register, case: EntryContext) -> RightState:
     record = RightState(act.right, ((act.owner, 1, 1),), kind=Kind(act.kind), origin=office, filed=day, scope=scope)
     record.words = act.words
     record.shown = case.record.shown
-    record.parts[office] = Part("", day, awaits=awaited_at(office, act.awaits))
+    record.parts[office] = Part("", day, awaits=find_awaited_verbs(office, act.awaits))
     if not book.profiles[office].is_known:
         return record
 
     earlier_name = act.transforms or act.priority_of
-    earlier_right = book.known(earlier_name) or book.dated(earlier_name)
+    earlier_right = book.known(earlier_name) or book.find_with_periods(earlier_name)
     if earlier_right is None:
         return record
     if not act.transforms:
-        record.claim = priority.claim_of(act, earlier_right, case)
+        record.claim = priority.build_claim(act, earlier_right, case)
         return record
 
     # A transformation keeps the rank of the fallen designation, and by default its words and classes.
     record.words = act.words or earlier_right.words
     if not scope:
-        record.scope = frozenset(book.fallen(earlier_right, office) or ()) - {0}
+        record.scope = frozenset(book.find_fallen_classes(earlier_right, office) or ()) - {0}
     designation = earlier_right.asked.get(office)
     if designation is None:
         part = earlier_right.parts.get(office)
         designation = part.asked if part else Asked(day)
-    rank_days = (earlier_right.rank_by(designation, nice_class) for nice_class in record.scope or (None,))
-    record.claim = Claim(max(rank_days), record.scope, is_transformation=True)
+    rank_days = (earlier_right.find_designation_rank(designation, nice_class) for nice_class in record.scope or (None,))
+    record.claim = PriorityClaim(max(rank_days), record.scope, is_transformation=True)
     return record
 
 
-def imported(holding: acts.Holding, particulars: acts.Particulars, case: EntryContext) -> None:
+def apply_import(holding: acts.Holding, particulars: acts.Particulars, case: EntryContext) -> None:
     """Start tracking an imported right. If another office has already imported it, only add this office's part."""
     book = case.book
     event = case.event
@@ -93,7 +93,7 @@ def imported(holding: acts.Holding, particulars: acts.Particulars, case: EntryCo
         record.filed = filed_on
         record.scope = frozenset(holding.nice_classes)
         record.asked = dict.fromkeys(holding.territory, Asked(filed_on))
-        record.claim = Claim(particulars.ranks_from, record.scope) if particulars.ranks_from else None
+        record.claim = PriorityClaim(particulars.ranks_from, record.scope) if particulars.ranks_from else None
 
         for number, pledge in enumerate(particulars.pledges, 1):
             reference = f"{event.reference}/{holding.right}/{number}"
@@ -106,7 +106,9 @@ def imported(holding: acts.Holding, particulars: acts.Particulars, case: EntryCo
             act = acts.License(
                 holding.right, holding.owners[0], licence.licensee, territory, licence.exclusive, 0, 0, 0, False, goods
             )
-            record.licences.append(licences.Granted(office, act, licence.begins_on or filed_on, licence.until or NEVER))
+            record.licences.append(
+                licences.GrantedLicence(office, act, licence.begins_on or filed_on, licence.until or NEVER)
+            )
         book.add(record)
 
     record.asked.pop(office, None)
@@ -114,21 +116,21 @@ def imported(holding: acts.Holding, particulars: acts.Particulars, case: EntryCo
     record.entries.append((event.entry, office))
 
 
-def follow(act: acts.Action, case: EntryContext) -> str:
+def apply_to_contents(act: acts.Action, case: EntryContext) -> str:
     """Apply an accepted entry to the right's contents. Return a violation if its event shows a different effect."""
     record = case.record
     match act:
         case acts.Register():
             if act.number:
                 case.book.numbers.add((case.office, act.kind, act.number))
-            priority.take(case)
+            priority.apply_claim(case)
             is_scope_known = record.scope or not act.transforms
-            conflicting_classes = filing_refusals.clashes(case) if is_scope_known else None
+            conflicting_classes = filing_refusals.find_conflicting_classes(case) if is_scope_known else None
             return _apply_examination(case, conflicting_classes)
         case acts.Assign():
             note_deal(act, case)
             return _apply_assignment(act, case)
-        case acts.Surrender() if dealing_refusals.staying(act, case):
+        case acts.Surrender() if dealing_refusals.list_staying_challenges(act, case):
             return _remove_classes(case, None, case.day)
         case acts.Surrender() | acts.Refuse():
             return _remove_classes(case, frozenset(act.part_of) or case.classes, case.day)
@@ -167,7 +169,7 @@ def _apply_recordal(act: acts.Action, case: EntryContext) -> None:
                 interest for interest in record.interests if (interest.office, interest.holder) != (office, act.by)
             ]
         case acts.Freeze():
-            case.part.frozen_by = case.event.signer if case.by_court else act.by or office
+            case.part.frozen_by = case.event.signer if case.is_signed_by_court else act.by or office
         case acts.Unfreeze():
             case.part.frozen_by = ""
         case acts.HandOver():
@@ -180,12 +182,12 @@ def _apply_recordal(act: acts.Action, case: EntryContext) -> None:
 # ---- examination --------------------------------------------------------------------------------
 
 
-def answered(
+def apply_answer(
     act: acts.Answer, case: EntryContext, designation: Asked, conflicting_classes: frozenset[int] | None
 ) -> str:
     """Apply the answer that has opened a part. `conflicting_classes` are those of earlier marks, or None if unknown."""
     if not act.accept:
-        return "register-rules.goes-on" if case.event.status_after in LIVE else ""
+        return "register-rules.goes-on" if case.event.status_after in LIVE_STATES else ""
     if designation.inherits:
         return ""
     return _apply_examination(case, conflicting_classes)
@@ -198,7 +200,7 @@ def _apply_examination(case: EntryContext, conflicting_classes: frozenset[int] |
         return ""
     if conflicting_classes and conflicting_classes == case.record.scope:
         case.record.parts[case.office] = Part("", case.day)
-        return "register-rules.goes-on" if case.event.status_after in LIVE else ""
+        return "register-rules.goes-on" if case.event.status_after in LIVE_STATES else ""
 
     case.part.lost = dict.fromkeys(conflicting_classes, (case.day, case.day))
     return "register-rules.ended" if case.event.status_after in {"refused", "rejected", "discontinued"} else ""
@@ -211,11 +213,11 @@ def _remove_classes(case: EntryContext, classes: frozenset[int] | None, proceedi
     """Remove these classes from the part, which must end exactly if none remain. None means that it loses nothing."""
     state_after = case.event.status_after
     if classes == case.classes:
-        return "register-rules.goes-on" if state_after in LIVE else ""
+        return "register-rules.goes-on" if state_after in LIVE_STATES else ""
 
     case.part.lost |= dict.fromkeys(classes or (), (proceedings_began, case.day))
     # The term may have run out while the decision was pending.
-    return "" if state_after in LIVE or state_after in {"expired", "ceased"} else "register-rules.ended"
+    return "" if state_after in LIVE_STATES or state_after in {"expired", "ceased"} else "register-rules.ended"
 
 
 def _apply_decision(act: acts.Decide, case: EntryContext) -> str:
@@ -229,12 +231,12 @@ def _apply_decision(act: acts.Decide, case: EntryContext) -> str:
     lead_challenge = challenges[0]
     lost_classes = frozenset[int]()
     if act.upheld:
-        lost_classes = frozenset(act.part_of) or challenge_refusals.attacked(challenges, case)
-        for used_classes in challenge_refusals.used(lead_challenge, case):
+        lost_classes = frozenset(act.part_of) or challenge_refusals.find_challenged_classes(challenges, case)
+        for used_classes in challenge_refusals.list_recent_uses(lead_challenge, case):
             lost_classes -= frozenset(used_classes) or lost_classes  # a use without classes covers them all
 
     for challenge in challenges:
-        challenged_classes = challenge_refusals.attacked((challenge,), case)
+        challenged_classes = challenge_refusals.find_challenged_classes((challenge,), case)
         challenge.lost = tuple(sorted(challenged_classes & lost_classes))
         if not act.upheld or (record.scope and not challenge.lost):
             challenge.result = "lapsed" if record.scope and not challenged_classes else "dismissed"
@@ -249,7 +251,7 @@ def _apply_decision(act: acts.Decide, case: EntryContext) -> str:
         return _change_owners(case, transferred_classes, ((lead_challenge.by, 1, 1),), pledges)
 
     case.part.is_revoked |= act.upheld and lost_classes == case.classes
-    if case.state not in LIVE:
+    if case.state not in LIVE_STATES:
         return ""
 
     # A stayed surrender takes effect once no other pending challenge stays one, unless the part is revoked.
@@ -261,9 +263,9 @@ def _apply_decision(act: acts.Decide, case: EntryContext) -> str:
     return _remove_classes(case, surrendered_classes & case.classes, case.day)
 
 
-def _find_effective_day(challenge: Attack, case: EntryContext) -> int | None:
+def _find_effective_day(challenge: TrackedChallenge, case: EntryContext) -> int | None:
     """Find the day from which an upheld challenge takes effect: 0 if the law does not say, None if it is unknown."""
-    if challenge.ground == "opposition" and case.state in PENDING:
+    if challenge.ground == "opposition" and case.state in PENDING_STATES:
         return case.part.filed
     rule = case.fact(f"challenges.{challenge.ground}.counts_from")
     if rule != "period-end":
@@ -272,9 +274,9 @@ def _find_effective_day(challenge: Attack, case: EntryContext) -> int | None:
     non_use_period = case.fact("challenges.non-use.after")
     if non_use_period is None or case.dates is None:
         return None
-    unused_since = challenge_refusals.use_due_from(case)
+    unused_since = challenge_refusals.find_non_use_start(case)
     for office, _, goods, used_on in case.record.uses:
-        if office == case.office and used_on < challenge.day and licences.overlap(goods, challenge.lost):
+        if office == case.office and used_on < challenge.day and licences.classes_overlap(goods, challenge.lost):
             unused_since = max(unused_since, used_on)
     return add_term(unused_since, non_use_period) + 1
 
@@ -309,8 +311,8 @@ def note_deal(act: acts.Assign | acts.Pledge, case: EntryContext) -> None:
 def _apply_assignment(act: acts.Assign, case: EntryContext) -> str:
     """Apply an assignment. One that is limited to a territory splits the parts there off as a new right."""
     record = case.record
-    new_owners = after_sale(record.owners, act) or ()
-    if not dealing_refusals.is_sold_by_offices(act, case):
+    new_owners = find_owners_after_sale(record.owners, act) or ()
+    if not dealing_refusals.is_territorial_assignment(act, case):
         return _change_owners(case, frozenset(act.part_of), new_owners, record.deals)
 
     covers_all_classes = all(record.classes(office).issubset(act.part_of or record.scope) for office in act.territory)
@@ -336,8 +338,8 @@ def _apply_assignment(act: acts.Assign, case: EntryContext) -> str:
             right.sold_basis = right.sold_basis or sibling.parts.get(right.basis)
             if right.sold_basis is None and right.basis in sibling.asked and sibling.asked[right.basis].inherits:
                 right.leave("basis")  # the office of origin has not divided the basic mark yet
-        periods.rest_on_own_parts(right)
-    return "" if same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
+        periods.relink_international_registration(right)
+    return "" if are_same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
 
 def _change_owners(case: EntryContext, goods: frozenset[int], new_owners: Owners, deals: list[Deal]) -> str:
@@ -349,13 +351,13 @@ def _change_owners(case: EntryContext, goods: frozenset[int], new_owners: Owners
     other_offices = case.live - {case.office}
     record.unrecorded |= dict.fromkeys(other_offices, True)
 
-    if not goods or goods >= dealing_refusals.goods_at(case, case.live):
-        if not same_owners(new_owners, record.owners):
+    if not goods or goods >= dealing_refusals.find_live_classes(case, case.live):
+        if not are_same_owners(new_owners, record.owners):
             record.retitled = len(record.entries)
         record.owners = new_owners
         record.is_owner_at_wipo = case.office == WIPO
         record.deals = deals
-        return "" if same_owners(case.event.owners, new_owners) else "register-rules.divided"
+        return "" if are_same_owners(case.event.owners, new_owners) else "register-rules.divided"
 
     child = _split_off(case, goods, new_owners, (case.office,))
     child.origin = case.office
@@ -364,7 +366,7 @@ def _change_owners(case: EntryContext, goods: frozenset[int], new_owners: Owners
     child.asked = dict.fromkeys(other_offices, Asked(case.day, inherits=True)) | record.asked
     record.scope -= goods
     record.retitled = len(record.entries)
-    return "" if same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
+    return "" if are_same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
 
 def _split_off(case: EntryContext, goods: frozenset[int], owners: Owners, offices: Collection[OfficeId]) -> RightState:
@@ -376,6 +378,6 @@ def _split_off(case: EntryContext, goods: frozenset[int], owners: Owners, office
     child = replace(deepcopy(record), name=name, parent=record.name, scope=goods, owners=owners, retitled=0, shown={})
     child.sold_basis = record.sold_basis
     child.parts = {office: part for office, part in child.parts.items() if office in offices}
-    periods.rest_on_own_parts(child)
+    periods.relink_international_registration(child)
     case.book.add(child)
     return child

@@ -7,11 +7,18 @@ it may be, and with False if the reason does not apply. `refusals` adds the reas
 from typing import Final
 
 from ipchain.checkers.second_reading import priority
-from ipchain.checkers.second_reading.designations import route_of, shuts_out
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period
+from ipchain.checkers.second_reading.designations import get_route, is_route_closed_to
+from ipchain.checkers.second_reading.legal_days import NEVER, find_day_after_period
 from ipchain.checkers.second_reading.office_facts import get_fact_value
 from ipchain.checkers.second_reading.priority import INVENTIONS
-from ipchain.checkers.second_reading.record import OPPOSED, PENDING, WIPO, EntryContext, Reasons, RightState
+from ipchain.checkers.second_reading.record import (
+    CONTESTED_STATES,
+    PENDING_STATES,
+    WIPO,
+    EntryContext,
+    Reasons,
+    RightState,
+)
 from ipchain.rights import actions as acts
 from ipchain.rights.legal_profile import Kind, Term, TermStart
 
@@ -42,9 +49,9 @@ def check_filing(act: acts.Register, case: EntryContext) -> Reasons:
     elif act.transforms:
         yield from _check_transformation(act, case, earlier_right)
     else:
-        yield from priority.reasons_against(act, earlier_right, case)
+        yield from priority.check_priority_claim(act, earlier_right, case)
 
-    conflicting_classes = clashes(case)
+    conflicting_classes = find_conflicting_classes(case)
     # A refused filing does not show whether its claim held, so its rank is unknown.
     is_rank_unknown = earlier_right is not None and case.event.outcome == "refused"
     if conflicting_classes is None or is_rank_unknown:
@@ -68,19 +75,19 @@ def _check_transformation(act: acts.Register, case: EntryContext, international_
     """
     yield "route-not-offered", {international_mark.kind, case.record.kind} != {Kind.TRADE_MARK}
     yield "not-owner", act.owner not in international_mark.parties
-    yield "other-mark", priority.differ(act.words, international_mark)
+    yield "other-mark", priority.has_different_words(act.words, international_mark)
 
-    loss_days = case.book.fallen(international_mark, case.office)
+    loss_days = case.book.find_fallen_classes(international_mark, case.office)
     requested_classes = case.record.scope or {0}  # class 0 stands for a mark without classes
     yield "nothing-to-transform", None if loss_days is None else not loss_days
     yield "goods-outside-right", None if loss_days is None else not requested_classes <= loss_days.keys()
 
     relevant_days = (day for nice_class, day in (loss_days or {}).items() if nice_class in requested_classes)
     first_loss_day = min(relevant_days, default=NEVER)
-    yield "route-closed", case.day >= after_period(first_loss_day, Term(months=3), case.closing)
+    yield "route-closed", case.day >= find_day_after_period(first_loss_day, Term(months=3), case.closing)
 
 
-def clashes(case: EntryContext) -> frozenset[int] | None:
+def find_conflicting_classes(case: EntryContext) -> frozenset[int] | None:
     """Find the classes in which this office cites a third party's earlier mark. None if that is unknown."""
     if not get_fact_value(case.law.earlier_marks):
         return frozenset()
@@ -98,9 +105,13 @@ def clashes(case: EntryContext) -> frozenset[int] | None:
             continue
 
         for nice_class in rival_classes & record.scope:
-            own_rank = record.rank_by(designation, nice_class) if designation else record.rank(office, nice_class)
+            own_rank = (
+                record.find_designation_rank(designation, nice_class)
+                if designation
+                else record.rank(office, nice_class)
+            )
             if is_rival_unanswered:
-                rival_rank = rival.rank_by(rival.asked[office], nice_class)
+                rival_rank = rival.find_designation_rank(rival.asked[office], nice_class)
             else:
                 rival_rank = rival.rank(office, nice_class)
             if rival_rank <= own_rank:
@@ -124,7 +135,7 @@ def check_extension(act: acts.Extend, case: EntryContext) -> Reasons:
 
     names_treaty = act.route not in {"", "direct"}
     yield "route-not-offered", names_treaty and record.kind not in _KINDS_BY_ROUTE.get(act.route, ())
-    yield "not-entitled", shuts_out(route_of(act, case), act.homes, record.parties, case)
+    yield "not-entitled", is_route_closed_to(get_route(act, case), act.homes, record.parties, case)
     profiles = (case.book.profiles[office] for office in act.to)
     yield "route-not-offered", any(get_fact_value(profile.fact(f"{act.route}.member")) is False for profile in profiles)
 
@@ -150,9 +161,9 @@ def check_renewal(_act: acts.Renew, case: EntryContext) -> Reasons:
     """Check a renewal. No refusal is certain if it may renew an international registration instead of this part."""
     protection = case.law.protection.get(case.record.kind)
     is_international = bool(case.record.treaty)
-    yield "life-cycle", None if is_international else case.state in PENDING
+    yield "life-cycle", None if is_international else case.state in PENDING_STATES
 
-    if case.state in OPPOSED:
+    if case.state in CONTESTED_STATES:
         if is_international or case.dates is None:
             yield "life-cycle", None
         else:

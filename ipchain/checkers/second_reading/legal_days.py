@@ -33,7 +33,7 @@ def add_term(day: int, term: Term | None) -> int:
     return min(end.toordinal() + term.days, NEVER - 1)
 
 
-def after_period(day: int, length: Term | None, closing: ClosingDays | None) -> int:
+def find_day_after_period(day: int, length: Term | None, closing: ClosingDays | None) -> int:
     """Return the first day that is too late for an act with a time limit. `closing` is None under older editions."""
     last_day = add_term(day, length)
     if closing is None or last_day >= NEVER - 1:
@@ -48,17 +48,17 @@ def after_period(day: int, length: Term | None, closing: ClosingDays | None) -> 
     return last_day + 1
 
 
-def priority_period(kind: str) -> Term:
+def get_priority_period(kind: str) -> Term:
     """Return the length of the priority period (Paris Convention Art. 4C(1); UPOV Convention of 1991 Art. 11(1))."""
     return Term(months=_PRIORITY_MONTHS.get(kind, 0))
 
 
-def priority_over(first_filed: int, kind: str, closing: ClosingDays | None) -> int:
+def find_day_after_priority_period(first_filed: int, kind: str, closing: ClosingDays | None) -> int:
     """Return the first day after the priority period, which includes its last day under every edition."""
-    return after_period(first_filed, priority_period(kind), closing or ClosingDays())
+    return find_day_after_period(first_filed, get_priority_period(kind), closing or ClosingDays())
 
 
-def after_term(day: int, length: Term | None, *, ends: str = "anniversary") -> int:
+def find_day_after_term(day: int, length: Term | None, *, ends: str = "anniversary") -> int:
     """Return the first day after a term of protection, as counted since the edition 2027-01.
 
     `ends` names the term's last day: the `anniversary`, the `day-before` it, or its `month-end` or `year-end`.
@@ -78,7 +78,7 @@ def after_term(day: int, length: Term | None, *, ends: str = "anniversary") -> i
     return anniversary if ends == "day-before" and is_exact_anniversary else anniversary + 1
 
 
-def stated_receipt(payload: bytes) -> int | None:
+def find_stated_receipt_day(payload: bytes) -> int | None:
     """Return the earlier day of receipt that a decodable action states, or None if it states none."""
     envelope = decode_envelope(payload) if payload.startswith(RECEIVED_PREFIX) else None
     return envelope.day if isinstance(envelope, Received) else None

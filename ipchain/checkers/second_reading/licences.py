@@ -14,7 +14,7 @@ from ipchain.rights.legal_profile import Term
 from ipchain.rights.licences import Licence
 
 
-class Granted(NamedTuple):
+class GrantedLicence(NamedTuple):
     """A recorded licence. It is in force from the day `begins`, and no longer on the day `until`."""
 
     office: OfficeId
@@ -25,28 +25,30 @@ class Granted(NamedTuple):
     """For a sub-licence, the index of its parent among the right's licences."""
 
 
-def running(licences: Sequence[Granted], day: int) -> list[Granted]:
+def list_licences_in_force(licences: Sequence[GrantedLicence], day: int) -> list[GrantedLicence]:
     """List the licences in force on this day."""
     return [licence for licence in licences if licence.begins <= day < licence.until]
 
 
-def granted(licences: Sequence[Granted], act: License, office: OfficeId, day: int, *, by_owner: bool) -> Granted | None:
+def build_licence(
+    licences: Sequence[GrantedLicence], act: License, office: OfficeId, day: int, *, by_owner: bool
+) -> GrantedLicence | None:
     """Build the licence as it would be recorded. Return None for a sub-licence that no licence in force covers."""
     term = Term(act.term_years, act.term_months, act.term_days)
     has_term = min(act.term_years, act.term_months, act.term_days) >= 0 and term != Term()
     requested_until = add_term(day, term) if has_term else NEVER
     if by_owner:
-        return Granted(office, act, day, requested_until)
+        return GrantedLicence(office, act, day, requested_until)
 
     for index, parent in enumerate(licences):
         until = parent.until if requested_until == NEVER else requested_until
         if parent.begins <= day < parent.until and until <= parent.until and _covers(parent.act, act):
             goods = act.part_of or parent.act.part_of
-            return Granted(office, replace(act, part_of=goods), day, until, index)
+            return GrantedLicence(office, replace(act, part_of=goods), day, until, index)
     return None
 
 
-def end(licences: list[Granted], licensee: str, office: OfficeId, day: int) -> None:
+def end_licences(licences: list[GrantedLicence], licensee: str, office: OfficeId, day: int) -> None:
     """End the licensee's licences in this register, and every sub-licence that derives from them."""
     ended_indices: set[int] = set()
     for index, licence in enumerate(licences):
@@ -57,7 +59,7 @@ def end(licences: list[Granted], licensee: str, office: OfficeId, day: int) -> N
             licences[index] = licence._replace(until=min(licence.until, day))
 
 
-def published(licences: list[Granted], foreign_licence: Licence, parent: object) -> None:
+def note_published_licence(licences: list[GrantedLicence], foreign_licence: Licence, parent: object) -> None:
     """Note a licence that another ledger published: add it if it is new, else shorten it and its sub-licences."""
     act = _build_act(foreign_licence, foreign_licence.territory)
     until = (foreign_licence.until or date.max).toordinal()
@@ -72,14 +74,14 @@ def published(licences: list[Granted], foreign_licence: Licence, parent: object)
 
     begins = foreign_licence.begins.toordinal()
     parent_index = _find_parent(licences, act, begins) if parent else None
-    licences.append(Granted(foreign_licence.office, act, begins, until, parent_index))
+    licences.append(GrantedLicence(foreign_licence.office, act, begins, until, parent_index))
 
 
-def recognised(licences: list[Granted], terms: LicenceTerms, office: OfficeId, day: int) -> None:
+def note_recognised_licence(licences: list[GrantedLicence], terms: LicenceTerms, office: OfficeId, day: int) -> None:
     """Add a licence from another ledger that an office of this ledger has recognised for its territory."""
     act = _build_act(terms, (office,))
     parent_index = _find_parent(licences, act, day) if terms.is_sublicence else None
-    licences.append(Granted(office, act, day, terms.until or NEVER, parent_index))
+    licences.append(GrantedLicence(office, act, day, terms.until or NEVER, parent_index))
 
 
 def _build_act(terms: Licence | LicenceTerms, territory: tuple[OfficeId, ...]) -> License:
@@ -93,7 +95,7 @@ def _build_act(terms: Licence | LicenceTerms, territory: tuple[OfficeId, ...]) -
     )
 
 
-def _find_parent(licences: Sequence[Granted], act: License, day: int) -> int | None:
+def _find_parent(licences: Sequence[GrantedLicence], act: License, day: int) -> int | None:
     """Find the index of the first licence that covers this sub-licence and has not ended."""
     for index, licence in enumerate(licences):
         if day < licence.until and _covers(licence.act, act):
@@ -101,7 +103,7 @@ def _find_parent(licences: Sequence[Granted], act: License, day: int) -> int | N
     return None
 
 
-def overlap(goods: Sequence[int], other_goods: Sequence[int]) -> bool:
+def classes_overlap(goods: Sequence[int], other_goods: Sequence[int]) -> bool:
     """Return whether two lists of Nice classes have a class in common. An empty list means all classes."""
     return not goods or not other_goods or not set(goods).isdisjoint(other_goods)
 

@@ -17,8 +17,17 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.checkers.second_reading.duties import as_renewal
-from ipchain.checkers.second_reading.record import ENDED, FALLEN, LIVE, OPPOSED, OVER, RUN_OUT, WIPO, EntryContext
-from ipchain.checkers.second_reading.tracker import Reader, Tracker
+from ipchain.checkers.second_reading.record import (
+    CONTESTED_STATES,
+    ENDED_BY_ENTRY_STATES,
+    FALLEN_STATES,
+    LIVE_STATES,
+    RUN_OUT_STATES,
+    TERMINAL_STATES,
+    WIPO,
+    EntryContext,
+)
+from ipchain.checkers.second_reading.tracker import TrackedGuarantee, Tracker
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
@@ -37,14 +46,14 @@ from ipchain.rights.actions import (
     Renew,
     Surrender,
 )
-from ipchain.rights.law import TABLES, OfficeLaw, laws_of, table_for_imports
+from ipchain.rights.law import LIFE_CYCLE_TABLES, OfficeLaw, build_office_laws, get_import_table
 from ipchain.rights.legal_profile import Kind, LegalProfile, OppositionMode
-from ipchain.rights.lifecycle import BY_DATE, LifeCycle, State
+from ipchain.rights.lifecycle import DATE_DRIVEN_EVENTS, LifeCycle, State
 from ipchain.rights.lifecycle import Event as Transition
-from ipchain.scenario.data.law_editions import adopted_profiles
+from ipchain.scenario.data.law_editions import load_adopted_profiles
 from ipchain.trace import DecisionEnacted, EntryExecuted
 
-TRANSITIONS: Final[Mapping[str, tuple[Transition, ...]]] = {
+TRANSITIONS_BY_VERB: Final[Mapping[str, tuple[Transition, ...]]] = {
     "extend": (Transition.EXTEND,),
     "assign": (Transition.ASSIGN,),
     "record": (Transition.ASSIGN,),
@@ -81,7 +90,7 @@ _MODE_FOR_UNSUPPORTED_KIND: Final = OppositionMode.NONE
 """An office that does not register a kind of right can only decline it, and every table has that row."""
 
 
-class LifeCycles:
+class LifeCycleTables:
     """Finds the life-cycle table for an entry: that of the law in force when the right entered the register."""
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
@@ -95,7 +104,7 @@ class LifeCycles:
         """Add the tables of a new law, if this decision adopts one."""
         if event.kind != "upgrade":
             return
-        if profiles := adopted_profiles(event.concerns, self._offices):
+        if profiles := load_adopted_profiles(event.concerns, self._offices):
             self._tables_by_height[event.height] = _collect_tables(profiles)
 
     def import_right(self, event: EntryExecuted, holding: Holding) -> LifeCycle | None:
@@ -103,7 +112,7 @@ class LifeCycles:
         law_height = max(height for height in self._tables_by_height if height <= event.height)
         filing_table = self._tables_by_height[law_height].get((event.register, holding.kind))
         if filing_table is not None:
-            self._tables_by_part[holding.right, event.register] = table_for_imports(filing_table)
+            self._tables_by_part[holding.right, event.register] = get_import_table(filing_table)
         return self._tables_by_part.get((holding.right, event.register))
 
     def of(self, event: EntryExecuted) -> LifeCycle | None:
@@ -123,7 +132,7 @@ class LifeCycles:
         return self._tables_by_part.get(part_key, initial_table)
 
 
-class LifeCycleRespected(Reader):
+class LifeCycleRespected(TrackedGuarantee):
     """Checks the states before and after each entry against the life-cycle tables of the offices' laws."""
 
     name: Final = "life-cycle"
@@ -131,7 +140,7 @@ class LifeCycleRespected(Reader):
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
         super().__init__(Tracker(profiles), DecisionEnacted)
-        self._tables = LifeCycles(profiles)
+        self._tables = LifeCycleTables(profiles)
 
     def enacted(self, event: DecisionEnacted) -> None:
         """Take note of a change of law."""
@@ -186,7 +195,7 @@ class LifeCycleRespected(Reader):
             "before": event.status_before,
             "after": event.status_after,
         }
-        self.tally.break_(now, key, (event.office,), (*evidence, (now, event)), at=now, **facts)
+        self.tally.record_violation(now, key, (event.office,), (*evidence, (now, event)), at=now, **facts)
 
 
 def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
@@ -203,7 +212,7 @@ def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
     # A right that waits for an explicit publication or grant follows the same table as an imported right.
     awaits_office = case.family.has_stated_days or bool(getattr(case.act, "awaits", ()))
     if table and awaits_office:
-        table = table_for_imports(table)
+        table = get_import_table(table)
 
     is_state_explained = _continues_previous_state(case, table)
     if not is_state_explained and table:
@@ -212,7 +221,7 @@ def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
         return "life-cycle.gap"
 
     if not case.is_taken:
-        is_unmoved = before == after or (table is not None and after in by_the_calendar(table, before))
+        is_unmoved = before == after or (table is not None and after in list_states_reached_by_time(table, before))
         return "" if is_unmoved else "life-cycle.moved-without-effect"
     if _needs_no_row(case, verb):
         return ""
@@ -221,10 +230,10 @@ def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
     if table is None:
         return "life-cycle.no-table"
 
-    transitions = TRANSITIONS.get(verb, ())
+    transitions = TRANSITIONS_BY_VERB.get(verb, ())
     if verb != "register" and case.book.has(clauses.CHALLENGES):
         transitions = _refine_transitions(case, transitions)
-        if verb == "answer" and before in OVER:
+        if verb == "answer" and before in TERMINAL_STATES:
             before = ""  # an office whose part has ended was designated again
 
     # After a division, another office's answer opens the new right's part in the state of the parent's part.
@@ -251,12 +260,12 @@ def _get_states_after_fall(case: EntryContext) -> frozenset[str]:
 
     If the basis is a filing at WIPO that awaits its grant, these include a refusal.
     """
-    return ENDED if case.family.has_stated_days and WIPO in case.record.shown else FALLEN
+    return ENDED_BY_ENTRY_STATES if case.family.has_stated_days and WIPO in case.record.shown else FALLEN_STATES
 
 
 def _list_reachable_states(case: EntryContext, table: LifeCycle, state: str) -> tuple[str, ...]:
     """List this state and those that time alone leads to, including a lapse if the right has fees or other duties."""
-    return by_the_calendar(table, state, may_lapse=case.family.has_duties)
+    return list_states_reached_by_time(table, state, may_lapse=case.family.has_duties)
 
 
 def _continues_previous_state(case: EntryContext, table: LifeCycle | None) -> bool:
@@ -297,16 +306,20 @@ def _is_explained_by_designation(case: EntryContext) -> bool:
         return state in _POST_GRANT_STATES or state in _get_states_after_fall(case)
 
     # Another ledger may report late that the basis had ended, or was renewed, on a day that this ledger has passed.
-    has_fallen_before_expiry = previous_state == "expired" and state in FALLEN
+    has_fallen_before_expiry = previous_state == "expired" and state in FALLEN_STATES
     is_retroactive = has_fallen_before_expiry or (previous_state == "cancelled" and bool(state))
     if is_retroactive and record.abroad and case.office in record.abroad.unheard - record.fell_by_entry:
         return True
 
-    if case.family.is_restored and previous_state in {"expired", *FALLEN} and case.office not in record.fell_by_entry:
+    if (
+        case.family.is_restored
+        and previous_state in {"expired", *FALLEN_STATES}
+        and case.office not in record.fell_by_entry
+    ):
         return True  # it was revived together with its basis
     if state in _get_states_after_fall(case):
         # A grant that comes after the end of the term backdates the end of the basis.
-        return previous_state not in OVER or (previous_state == "expired" and case.family.has_stated_days)
+        return previous_state not in TERMINAL_STATES or (previous_state == "expired" and case.family.has_stated_days)
     return case.family.is_renewed and {previous_state, state} <= _POST_GRANT_STATES
 
 
@@ -330,7 +343,7 @@ def _needs_no_row(case: EntryContext, verb: str) -> bool:
     if verb == "renew":
         return bool(case.family.designated) and before == after
     if verb in {"restore", "advertise"}:
-        return before == after and before in LIVE  # a priority is restored, or a registration is published
+        return before == after and before in LIVE_STATES  # a priority is restored, or a registration is published
     if verb == "pay":
         return not before and not after  # a royalty stays with its register when the part there is assigned away
     return (verb in BORDER_VERBS or verb in DEPOSIT_VERBS) and before == after
@@ -346,13 +359,13 @@ def _refine_transitions(case: EntryContext, verb_transitions: tuple[Transition, 
     elif subject:
         ground = subject.first.ground
 
-    if case.state in RUN_OUT and ground in {"invalidity", "non-use"}:
+    if case.state in RUN_OUT_STATES and ground in {"invalidity", "non-use"}:
         return (Transition.CORRECT,)  # the state stays, although the end may be backdated
     if isinstance(act, Surrender) and case.event.outcome == "pending":
         is_stayed = any(challenge.ground == "non-use" for challenge in case.pending)
         return (Transition.LIMIT,) if is_stayed else ()
     if isinstance(act, Oppose) or (isinstance(act, Challenge) and ground == "opposition"):
-        return (Transition.CHALLENGE,) if case.state in OPPOSED else (Transition.OPPOSE,)
+        return (Transition.CHALLENGE,) if case.state in CONTESTED_STATES else (Transition.OPPOSE,)
 
     if subject is None or not isinstance(act, Decide):
         transitions = verb_transitions
@@ -385,7 +398,7 @@ def _refine_transitions(case: EntryContext, verb_transitions: tuple[Transition, 
 
 
 @lru_cache(maxsize=256)
-def by_the_calendar(table: LifeCycle, state_name: str, *, may_lapse: bool = False) -> tuple[str, ...]:
+def list_states_reached_by_time(table: LifeCycle, state_name: str, *, may_lapse: bool = False) -> tuple[str, ...]:
     """List this state and those that the passage of time alone leads to. An unknown state leads nowhere.
 
     With `may_lapse`, a missed fee or other duty counts as the passage of time.
@@ -395,7 +408,7 @@ def by_the_calendar(table: LifeCycle, state_name: str, *, may_lapse: bool = Fals
     except ValueError:
         return (state_name,)
 
-    transitions = (*BY_DATE, Transition.DUTY_MISSED) if may_lapse else BY_DATE
+    transitions = (*DATE_DRIVEN_EVENTS, Transition.DUTY_MISSED) if may_lapse else DATE_DRIVEN_EVENTS
     for state in states:  # a breadth-first search: the list grows during the loop
         for transition in transitions:
             row = table.row(state, transition)
@@ -406,12 +419,16 @@ def by_the_calendar(table: LifeCycle, state_name: str, *, may_lapse: bool = Fals
 
 def _collect_tables(profiles: Mapping[OfficeId, LegalProfile]) -> dict[tuple[OfficeId, str], LifeCycle]:
     """Return the table for each office and each kind of right."""
-    return {(office, kind.value): _get_table(law, kind) for office, law in laws_of(profiles).items() for kind in _KINDS}
+    return {
+        (office, kind.value): _get_table(law, kind)
+        for office, law in build_office_laws(profiles).items()
+        for kind in _KINDS
+    }
 
 
 def _get_table(office_law: OfficeLaw, kind: Kind) -> LifeCycle:
     kind_law = office_law.kinds.get(kind)
-    return kind_law.cycle if kind_law is not None else TABLES[kind][_MODE_FOR_UNSUPPORTED_KIND]
+    return kind_law.cycle if kind_law is not None else LIFE_CYCLE_TABLES[kind][_MODE_FOR_UNSUPPORTED_KIND]
 
 
 @lru_cache(maxsize=256)
@@ -421,7 +438,7 @@ def _list_allowed_moves(table: LifeCycle, verb: str, transitions: tuple[Transiti
         initial_states = {table.opened.value}
         if verb != "register":
             # The term of an extension runs from the request, so it may be over by the time of a late answer.
-            initial_states.update(by_the_calendar(table, table.opened.value))
+            initial_states.update(list_states_reached_by_time(table, table.opened.value))
         decline_row = table.row(State.NONE, Transition.DECLINE)
         if verb == "answer" and decline_row is not None:
             initial_states.add(decline_row.to.value)
@@ -431,13 +448,13 @@ def _list_allowed_moves(table: LifeCycle, verb: str, transitions: tuple[Transiti
     may_find_term_over = verb in {"decide", "grant", "death", "restore", "advertise"}
     moves: set[tuple[str, str]] = set()
     for before in table.states():
-        for state_at_entry in by_the_calendar(table, before.value):
+        for state_at_entry in list_states_reached_by_time(table, before.value):
             for transition in transitions:
                 row = table.row(State(state_at_entry), transition)
                 if row is None:
                     continue
                 if may_find_term_over:
-                    moves.update((before.value, after) for after in by_the_calendar(table, row.to.value))
+                    moves.update((before.value, after) for after in list_states_reached_by_time(table, row.to.value))
                 else:
                     moves.add((before.value, row.to.value))
     return frozenset(moves)

@@ -15,7 +15,7 @@ from ipchain.rights.calendar import ClosingDays
 from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode, Term, TermStart
 
 
-class Periods(Struct, frozen=True):
+class PeriodRules(Struct, frozen=True):
     """One office's rules on periods for one kind of right.
 
     - `mode`, `window`: when oppositions are heard, and the length of the opposition period.
@@ -45,7 +45,7 @@ class Periods(Struct, frozen=True):
         """Whether periods include their last day."""
         return self.closing is not None
 
-    def __deepcopy__(self, _memo: object) -> "Periods":
+    def __deepcopy__(self, _memo: object) -> "PeriodRules":
         return self
 
 
@@ -53,7 +53,7 @@ class OfficeFacts(NamedTuple):
     """One office's law, with the period rules for each kind of right that it registers."""
 
     profile: LegalProfile
-    kinds: Mapping[Kind, Periods]
+    kinds: Mapping[Kind, PeriodRules]
     closing: ClosingDays | None
     older: Mapping[str, Any] = MappingProxyType({})
     """The values of transitional law that override the current ones, by their path in the profile."""
@@ -64,7 +64,7 @@ class OfficeFacts(NamedTuple):
         If two transitional rules set the same fact, the older rule applies.
         """
         event_days = {TermStart.FILING: filed, TermStart.REGISTRATION: registered}
-        newest_first = sorted(self.profile.transitions_of(kind), key=lambda rule: rule.before, reverse=True)
+        newest_first = sorted(self.profile.list_transitions(kind), key=lambda rule: rule.before, reverse=True)
         overrides: dict[str, Any] = {}
         for rule in newest_first:
             if event_days[rule.event] < rule.before.toordinal():
@@ -86,11 +86,11 @@ class OfficeFacts(NamedTuple):
         return self
 
 
-def facts_of(profile: LegalProfile) -> OfficeFacts:
+def read_office_facts(profile: LegalProfile) -> OfficeFacts:
     """Read the period rules for each kind of right from an office's legal profile."""
-    closing = closing_of(profile) if profile.has(clauses.LAST_DAY_COUNTS) else None
+    closing = read_closing_days(profile) if profile.has(clauses.LAST_DAY_COUNTS) else None
     if not profile.is_known:
-        unknown_periods = Periods(
+        unknown_periods = PeriodRules(
             OppositionMode.POST, None, Term(), None, "", renewable=True,
             renewal_opens=None, grace=None, most=None, closing=closing, is_examined=True,
         )  # fmt: skip
@@ -102,7 +102,7 @@ def facts_of(profile: LegalProfile) -> OfficeFacts:
         protection = profile.protection.get(kind)
         if not opposition or not protection:
             continue
-        kinds[kind] = Periods(
+        kinds[kind] = PeriodRules(
             mode=opposition.mode.value,
             window=get_fact_value(opposition.window),
             term=protection.term.value,
@@ -119,7 +119,7 @@ def facts_of(profile: LegalProfile) -> OfficeFacts:
     return OfficeFacts(profile, kinds, closing)
 
 
-def closing_of(profile: LegalProfile) -> ClosingDays:
+def read_closing_days(profile: LegalProfile) -> ClosingDays:
     """Return the weekend and the other days on which an office is closed."""
     return ClosingDays(get_fact_value(profile.fact("calendar.weekend")) or frozenset(), profile.closed)
 

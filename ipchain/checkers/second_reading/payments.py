@@ -8,17 +8,25 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading.duties import Due, Fee
+from ipchain.checkers.second_reading.duties import Fee, Instalment
 from ipchain.checkers.second_reading.legal_days import NEVER, add_term
-from ipchain.checkers.second_reading.record import LIVE, WIPO, Book, EntryContext, Reasons, RightState, Royalty
-from ipchain.checkers.second_reading.shares import by_party
+from ipchain.checkers.second_reading.record import (
+    LIVE_STATES,
+    WIPO,
+    EntryContext,
+    Reasons,
+    RecordBook,
+    RightState,
+    Royalty,
+)
+from ipchain.checkers.second_reading.shares import sum_shares_by_party
 from ipchain.names import OfficeId
 from ipchain.rights.actions import License, Pay
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.trace import DutyShown
 
 
-def reasons_against(act: Pay, case: EntryContext) -> Reasons:
+def check_payment(act: Pay, case: EntryContext) -> Reasons:
     """Yield the reasons to refuse a payment: with True if it must be refused, None if it may be, and False if not.
 
     `refusals` adds the reasons that follow from the part's state, and those against a renewal.
@@ -54,9 +62,9 @@ def reasons_against(act: Pay, case: EntryContext) -> Reasons:
     if dates is None or (is_renewal and case.record.treaty):
         yield "amount-short", None if act.amount else False
         return
-    instalment = dates.renewal(fee) if is_renewal else fee.payable(case.part.life, case.day)
+    instalment = dates.renewal(fee) if is_renewal else fee.find_payable_instalment(case.part.life, case.day)
     if instalment:
-        yield "amount-short", 0 < act.amount < fee.price(instalment, len(case.classes), case.day)[0]
+        yield "amount-short", 0 < act.amount < fee.compute_price(instalment, len(case.classes), case.day)[0]
 
 
 def _check_royalty_payment(act: Pay, case: EntryContext) -> Reasons:
@@ -90,7 +98,7 @@ def _find_royalties(act: Pay, case: EntryContext) -> list[Royalty]:
     return royalties
 
 
-def note_licence(act: License, case: EntryContext) -> None:
+def note_royalty(act: License, case: EntryContext) -> None:
     """Start tracking the royalty of the licence that was just recorded, if it has one."""
     terms = act.royalty
     if terms is None:
@@ -137,7 +145,7 @@ def _rank_for_payment(candidate: tuple[Royalty, tuple[int, bool]]) -> tuple[bool
     return owed <= 0, has_stopped
 
 
-def compared(report: DutyShown, record: RightState, book: Book, day: int) -> Iterator[tuple[object, object]]:
+def compare_duty(report: DutyShown, record: RightState, book: RecordBook, day: int) -> Iterator[tuple[object, object]]:
     """Yield pairs of what an office reports about a duty on the run's last day, and what the entries imply."""
     if report.duty == "royalty":
         yield from _compare_royalty(report, record, day)
@@ -147,7 +155,7 @@ def compared(report: DutyShown, record: RightState, book: Book, day: int) -> Ite
     part = record.parts.get(report.office)
     if dates is None or part is None or report.office in record.asked:
         return
-    if part.state not in LIVE or not dates.lives(day):
+    if part.state not in LIVE_STATES or not dates.lives(day):
         return
 
     fee = book.fee(record, report.office, report.duty)
@@ -180,7 +188,7 @@ def _compare_royalty(report: DutyShown, record: RightState, day: int) -> Iterato
     reported_total = sum(filter(None, reported_amounts.values()))
     yield (report.state, reported_total), ("stopped" if has_stopped else "running", arrears)
 
-    shares = by_party(royalty.creditors)
+    shares = sum_shares_by_party(royalty.creditors)
     licensor = record.licences[royalty.place].act.licensor
     for party, share in shares.items():
         if party != licensor:
@@ -188,7 +196,7 @@ def _compare_royalty(report: DutyShown, record: RightState, day: int) -> Iterato
     yield sorted(reported_amounts), sorted(shares)
 
 
-def _find_fee_status(fee: Fee, instalment: Due | None, class_count: int, day: int) -> tuple[str, int | None]:
+def _find_fee_status(fee: Fee, instalment: Instalment | None, class_count: int, day: int) -> tuple[str, int | None]:
     """Return the state of a fee on this day, and the amount owed or None if that is unknown."""
     if instalment is None:
         return "none", 0
@@ -198,7 +206,7 @@ def _find_fee_status(fee: Fee, instalment: Due | None, class_count: int, day: in
         return "unknown", None
 
     state = "due" if day < instalment.late[0] else "overdue"
-    price, is_exact = fee.price(instalment, class_count, day)
+    price, is_exact = fee.compute_price(instalment, class_count, day)
     return state, price if is_exact else None
 
 
@@ -237,7 +245,7 @@ def _find_end_of_protection(record: RightState, office: OfficeId, day: int) -> i
     if office in record.asked or record.classes(office) != record.scope:
         return None
 
-    if part.state not in LIVE:
+    if part.state not in LIVE_STATES:
         was_ended_within_term = part.ended_by and dates.changed < dates.expires
         return dates.changed if was_ended_within_term and not part.route else None
-    return NEVER if dates.lives(day) else dates.ran_out()
+    return NEVER if dates.lives(day) else dates.find_effective_end()

@@ -9,21 +9,21 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.checkers.entries import fingerprint_in
-from ipchain.checkers.second_reading.dates import Dates, Registration
+from ipchain.checkers.entries import find_fingerprint
+from ipchain.checkers.second_reading.dates import InternationalRegistration, PartDates
 from ipchain.checkers.second_reading.duties import Fee, as_renewal
-from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period, after_term
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_day_after_period, find_day_after_term
 from ipchain.checkers.second_reading.office_facts import OfficeFacts
 from ipchain.checkers.second_reading.record import (
-    ENDED,
-    OVER,
-    PENDING,
-    STAGES,
+    ENDED_BY_ENTRY_STATES,
+    PENDING_STATES,
+    STAGE_BY_STATE,
+    TERMINAL_STATES,
     WIPO,
     Asked,
-    Book,
     EntryContext,
     Part,
+    RecordBook,
     RightState,
 )
 from ipchain.names import OfficeId
@@ -38,14 +38,18 @@ _MAX_REFUSAL_MONTHS: Final = {"madrid": 18, "hague": 12}
 """The longest refusal period (Madrid Protocol Art. 5(2); Hague Geneva Act Art. 12)."""
 
 
-def follow(act: acts.Action, case: EntryContext) -> None:
+def update_periods(act: acts.Action, case: EntryContext) -> None:
     """Apply an accepted entry to the right's dates. Call it before the part gets its new state."""
     record = case.record
     event = case.event
     dates = case.dates
     if dates is not None and event.status_after != case.state:
         dates.changed = max(dates.changed, case.day)
-    if dates is not None and event.verb in {"decide", "refuse", "surrender"} and event.status_after not in ENDED:
+    if (
+        dates is not None
+        and event.verb in {"decide", "refuse", "surrender"}
+        and event.status_after not in ENDED_BY_ENTRY_STATES
+    ):
         dates.may_lack_classes = True
     if record.kind is Kind.SECRET and event.verb not in {"register", "deposit"}:
         record.beside_secret |= {(event.signer, event.reference)}
@@ -53,7 +57,7 @@ def follow(act: acts.Action, case: EntryContext) -> None:
     # Extensions, answers and restorations change dates too, but in `designations` and `restoration`.
     match as_renewal(act):
         case acts.Register():
-            begin(case.book, record, case.office, Asked(case.day), case.day)
+            begin_periods(case.book, record, case.office, Asked(case.day), case.day)
         case acts.Renew():
             _apply_renewal(case)
         case acts.Death(day=day):
@@ -70,12 +74,12 @@ def follow(act: acts.Action, case: EntryContext) -> None:
             pass
 
 
-def begin(book: Book, record: RightState, office: OfficeId, designation: Asked, today: int) -> Dates:
+def begin_periods(book: RecordBook, record: RightState, office: OfficeId, designation: Asked, today: int) -> PartDates:
     """Start the periods of a part that its office opens today."""
     facts = book.laws[office]
     part = record.parts[office]
     law = facts.kinds[record.kind]
-    dates = part.dates = Dates(law, changed=today, opened=today)
+    dates = part.dates = PartDates(law, changed=today, opened=today)
     dates.filed = record.filed if designation.route == "pct" else designation.day  # PCT Art. 11(3)
 
     if designation.route in TREATY_TERMS:
@@ -95,7 +99,7 @@ def begin(book: Book, record: RightState, office: OfficeId, designation: Asked, 
     return dates
 
 
-def _publish(dates: Dates, part: Part, today: int) -> None:
+def _publish(dates: PartDates, part: Part, today: int) -> None:
     """Start the opposition period that precedes registration, unless the part still awaits its publication."""
     if "advertise" in part.awaits:
         dates.held = "examination" if dates.law.is_examined else "filed"
@@ -105,7 +109,7 @@ def _publish(dates: Dates, part: Part, today: int) -> None:
     _await_registration(dates, part)
 
 
-def _await_registration(dates: Dates, part: Part) -> None:
+def _await_registration(dates: PartDates, part: Part) -> None:
     """Schedule the registration for the end of the opposition period, unless the part needs examination or a grant."""
     if "grant" in part.awaits:
         dates.held = "published"
@@ -114,7 +118,7 @@ def _await_registration(dates: Dates, part: Part) -> None:
         dates.protected = dates.window_ends
 
 
-def _register(dates: Dates, part: Part, today: int) -> None:
+def _register(dates: PartDates, part: Part, today: int) -> None:
     """Begin protection, and the opposition period if that follows registration."""
     dates.stage = "protected"
     dates.held = ""
@@ -123,12 +127,14 @@ def _register(dates: Dates, part: Part, today: int) -> None:
         _open_opposition_period(dates, part, today)
 
 
-def _open_opposition_period(dates: Dates, part: Part, today: int) -> None:
-    period_end = NEVER if "advertise" in part.awaits else after_period(today, dates.law.window, dates.law.closing)
+def _open_opposition_period(dates: PartDates, part: Part, today: int) -> None:
+    period_end = (
+        NEVER if "advertise" in part.awaits else find_day_after_period(today, dates.law.window, dates.law.closing)
+    )
     dates.window_ends = min(period_end, max(dates.window_limit, today))
 
 
-def _compute_first_term(dates: Dates, facts: OfficeFacts, kind: Kind, today: int) -> None:
+def _compute_first_term(dates: PartDates, facts: OfficeFacts, kind: Kind, today: int) -> None:
     """Compute the first term under the law that applies to this right, including transitional law.
 
     A term that runs from registration does not begin while the part waits for an entry of its office.
@@ -145,28 +151,28 @@ def _compute_first_term(dates: Dates, facts: OfficeFacts, kind: Kind, today: int
         dates.begin_term(registered if dates.stage == "published" else today, registered)
 
 
-def _advertise(dates: Dates, case: EntryContext) -> None:
+def _advertise(dates: PartDates, case: EntryContext) -> None:
     """Apply a publication. Where opposition follows registration, publishing the application opens no period."""
     if dates.law.mode is OppositionMode.PRE:
         _publish(dates, case.part, case.day)
         _compute_first_term(dates, case.book.laws[case.office], case.record.kind, case.day)
-    elif dates.law.mode is OppositionMode.POST and case.state not in PENDING:
+    elif dates.law.mode is OppositionMode.POST and case.state not in PENDING_STATES:
         _open_opposition_period(dates, case.part, case.day)
 
 
-def _begin_term_on_event(dates: Dates | None, event: TermStart, day: int) -> None:
+def _begin_term_on_event(dates: PartDates | None, event: TermStart, day: int) -> None:
     """Start the term on this day, if it runs from this event and has not begun yet."""
     if dates is not None and dates.law.term_from is event and dates.began == NEVER:
         dates.begin_term(day)
 
 
-def _apply_state_change(dates: Dates, act: acts.Action, case: EntryContext) -> None:
+def _apply_state_change(dates: PartDates, act: acts.Action, case: EntryContext) -> None:
     """Apply an entry that may change the state of a part: resume its periods, suspend them, or leave them."""
     state_after = case.event.status_after
     subject = case.decided
     resumes = isinstance(act, acts.Grant) or (isinstance(act, acts.Decide) and not act.upheld)
     if subject is not None and subject.first.ground == "opposition":
-        keeps_classes = subject.may_be_partial and state_after in STAGES and state_after != "ceased"
+        keeps_classes = subject.may_be_partial and state_after in STAGE_BY_STATE and state_after != "ceased"
         resumes = (resumes or keeps_classes) and not subject.is_still_opposed
     elif subject is not None:
         resumes = False
@@ -179,14 +185,14 @@ def _apply_state_change(dates: Dates, act: acts.Action, case: EntryContext) -> N
         _suspend(dates, case)
 
 
-def _resume(dates: Dates, case: EntryContext) -> None:
+def _resume(dates: PartDates, case: EntryContext) -> None:
     """Resume the periods of a part that is granted or no longer opposed.
 
     Registration still waits for an opposition period that is open, and for a grant that the part awaits.
     """
     is_window_open = dates.law.counts_last_day and case.state == "opposed" and case.day < dates.window_ends < NEVER
     dates.contested = NEVER
-    if case.state not in PENDING:
+    if case.state not in PENDING_STATES:
         dates.stage = "protected"
     elif is_window_open or "grant" in case.part.awaits:
         _await_registration(dates, case.part)
@@ -195,25 +201,25 @@ def _resume(dates: Dates, case: EntryContext) -> None:
         _compute_first_term(dates, case.book.laws[case.office], case.record.kind, case.day)
 
 
-def end_opposition(dates: Dates, case: EntryContext) -> None:
+def end_opposition(dates: PartDates, case: EntryContext) -> None:
     """Clear the opposition of a restored part. An opposition that lapsed with the part is not revived."""
     dates.contested = NEVER
-    if case.part.state not in PENDING:
+    if case.part.state not in PENDING_STATES:
         dates.stage = "protected"
     elif case.part.state == "opposed":
         _await_registration(dates, case.part)
 
 
-def _suspend(dates: Dates, case: EntryContext) -> None:
+def _suspend(dates: PartDates, case: EntryContext) -> None:
     """Stop time from moving a part that has been opposed or has ended."""
     state_after = case.event.status_after
     dates.stage = ""
     dates.held = ""
-    if case.state in PENDING:
+    if case.state in PENDING_STATES:
         dates.protected = NEVER
     if state_after in {"opposed", "challenged"}:
         dates.contested = dates.changed
-    elif state_after in OVER - {"expired"}:
+    elif state_after in TERMINAL_STATES - {"expired"}:
         dates.ended = dates.changed
 
     if state_after == "surrendered":
@@ -229,16 +235,16 @@ def _apply_renewal(case: EntryContext) -> None:
     dates = case.dates
     international = case.record.international
     if international is not None and international.keeper == case.office:
-        if international.term.takes_renewal(case.day) and case.day < international.fell(case.day):
+        if international.term.accepts_renewal(case.day) and case.day < international.find_fall_day(case.day):
             international.renew()
-        is_renewable = case.state not in PENDING | ENDED
-        if dates is not None and is_renewable and not dates.shares_term and dates.takes_renewal(case.day):
-            renew(dates, case)
+        is_renewable = case.state not in PENDING_STATES | ENDED_BY_ENTRY_STATES
+        if dates is not None and is_renewable and not dates.shares_term and dates.accepts_renewal(case.day):
+            renew_part(dates, case)
     elif dates is not None:
-        renew(dates, case)
+        renew_part(dates, case)
 
 
-def renew(dates: Dates, case: EntryContext) -> None:
+def renew_part(dates: PartDates, case: EntryContext) -> None:
     """Add one term, of the length that a new right would get on the day when that term begins."""
     kind = case.record.kind
     law = case.book.laws[case.office].for_right(kind, filed=dates.expires, registered=dates.expires)
@@ -248,23 +254,23 @@ def renew(dates: Dates, case: EntryContext) -> None:
 # ---- international registrations ----------------------------------------------------------------
 
 
-def refusal_over(book: Book, office: OfficeId, kind: Kind, route: str, day: int) -> int:
+def find_refusal_period_end(book: RecordBook, office: OfficeId, kind: Kind, route: str, day: int) -> int:
     """Return the first day on which an office can no longer refuse a designation made on `day`, or `NEVER`."""
     law = book.laws[office]
     if route not in TREATY_TERMS or kind not in law.kinds or office in book.abroad or office in book.courts:
         return NEVER
     months = law.value(f"{route}.refusal_months") or _MAX_REFUSAL_MONTHS[route]
-    return after_period(day, Term(months=months), law.closing)
+    return find_day_after_period(day, Term(months=months), law.closing)
 
 
-def independent_from(route: str, case: EntryContext) -> int:
+def find_independence_day(route: str, case: EntryContext) -> int:
     """Return the day from which an international registration made today no longer depends on its basis."""
     if route == "madrid":
-        return after_term(case.day, Term(years=5))  # Madrid Protocol Art. 6(2)
+        return find_day_after_term(case.day, Term(years=5))  # Madrid Protocol Art. 6(2)
     return 0 if case.law.has(clauses.NO_BASIC_DESIGN) else case.day
 
 
-def registration(case: EntryContext, origin: OfficeId, route: str) -> Registration:
+def ensure_international_registration(case: EntryContext, origin: OfficeId, route: str) -> InternationalRegistration:
     """Return the right's international registration, creating it today if there is none.
 
     If WIPO does not take part, the office of origin keeps it, and its term runs from the right's filing.
@@ -280,7 +286,7 @@ def registration(case: EntryContext, origin: OfficeId, route: str) -> Registrati
     keeper = WIPO if WIPO in laws and record.kind in laws[WIPO].kinds else origin
     keeper_rules = laws[keeper].kinds[record.kind]
     rules = replace(keeper_rules, term=treaty_term, renewable=True, grace=Term(months=6), most=None, ends="anniversary")
-    dates = Dates(rules)
+    dates = PartDates(rules)
 
     if keeper == origin:
         dates.begin_term(record.filed)
@@ -290,11 +296,13 @@ def registration(case: EntryContext, origin: OfficeId, route: str) -> Registrati
     else:
         dates.begin_term(case.day)
 
-    record.international = Registration(dates, keeper, basis, origin == WIPO, independent_from(route, case))
+    record.international = InternationalRegistration(
+        dates, keeper, basis, origin == WIPO, find_independence_day(route, case)
+    )
     return record.international
 
 
-def _counts_as_renewed(dates: Dates, basis_paid_until: int | None, today: int) -> bool:
+def _counts_as_renewed(dates: PartDates, basis_paid_until: int | None, today: int) -> bool:
     """Return whether the current term of a new international registration counts as already renewed.
 
     A term that is over does, unless the basis has expired too. So does one whose successor is at least half covered by
@@ -308,7 +316,7 @@ def _counts_as_renewed(dates: Dates, basis_paid_until: int | None, today: int) -
     return dates.expires < basis_paid_until and 2 * basis_paid_until >= dates.expires + next_expiry
 
 
-def rest_on_own_parts(record: RightState) -> None:
+def relink_international_registration(record: RightState) -> None:
     """Link a divided right's international registration to that right's own parts.
 
     After a division, each right has a separate international registration (Madrid Protocol Art. 9).
@@ -328,7 +336,7 @@ def rest_on_own_parts(record: RightState) -> None:
 # ---- duties -------------------------------------------------------------------------------------
 
 
-def follow_fees(act: acts.Action, case: EntryContext) -> None:
+def update_fees(act: acts.Action, case: EntryContext) -> None:
     """Apply an accepted entry to the right's fees and other duties. Call it after the part has its new state."""
     book = case.book
     record = case.record
@@ -341,30 +349,30 @@ def follow_fees(act: acts.Action, case: EntryContext) -> None:
                 book.fee(record, office, name).since = case.day
     elif isinstance(act, acts.Pay) and case.dates is not None:
         fee = book.fee(record, case.office, act.duty)
-        if instalment := fee.payable(case.part.life, case.day):
+        if instalment := fee.find_payable_instalment(case.part.life, case.day):
             fee.since = min(fee.since, instalment.day)
             fee.paid = instalment.day
-    date_lapse(book, record, case.office)
+    update_lapse_day(book, record, case.office)
 
 
 def _owes_deferment_fee(case: EntryContext) -> bool:
     """Return whether this is a design filed with deferred publication, at an office that charges an extension fee."""
-    fingerprint = fingerprint_in(case.event.body) if case.record.kind is Kind.DESIGN else None
+    fingerprint = find_fingerprint(case.event.body) if case.record.kind is Kind.DESIGN else None
     is_deferred = fingerprint is not None and fingerprint.terms.release is not None
     return is_deferred and bool(case.fact("duties.extension-fee.due"))
 
 
-def date_lapse(book: Book, record: RightState, office: OfficeId) -> None:
+def update_lapse_day(book: RecordBook, record: RightState, office: OfficeId) -> None:
     """Compute when a live part lapses if nothing more is paid, and from which day its office's law dates the lapse."""
     dates = record.dates(office)
     if dates is None:
         return
     part = record.parts[office]
-    if part.state in OVER:
+    if part.state in TERMINAL_STATES:
         return
 
     unpaid = []
-    for fee in fees_at(book, record, office):
+    for fee in list_fees(book, record, office):
         instalment = fee.next(part.life)
         if instalment is not None:
             unpaid.append((instalment, fee))
@@ -380,6 +388,6 @@ def date_lapse(book: Book, record: RightState, office: OfficeId) -> None:
     dates.lapse_counts = last_protected_day and last_protected_day + 1
 
 
-def fees_at(book: Book, record: RightState, office: OfficeId) -> list[Fee]:
+def list_fees(book: RecordBook, record: RightState, office: OfficeId) -> list[Fee]:
     """List the right's duties in one register that an entry has named."""
     return [book.fee(record, office, name) for fee_office, name in record.fees if fee_office == office]

@@ -5,17 +5,17 @@
 
 from typing import Final
 
-from ipchain.checkers.second_reading.legal_days import priority_over
-from ipchain.checkers.second_reading.licences import overlap
+from ipchain.checkers.second_reading.legal_days import find_day_after_priority_period
+from ipchain.checkers.second_reading.licences import classes_overlap
 from ipchain.checkers.second_reading.record import (
-    PENDING,
+    PENDING_STATES,
     WIPO,
     Asked,
-    Claim,
     EntryContext,
+    PriorityClaim,
     Reasons,
     RightState,
-    comparable,
+    normalise_words,
 )
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
@@ -26,7 +26,7 @@ INVENTIONS: Final = (Kind.PATENT, Kind.UTILITY_MODEL)
 _NEVER_PROTECTED: Final = frozenset(("refused", "rejected", "withdrawn", "discontinued"))
 
 
-def reasons_against(act: acts.Register, first_filing: RightState, case: EntryContext) -> Reasons:
+def check_priority_claim(act: acts.Register, first_filing: RightState, case: EntryContext) -> Reasons:
     """Yield the reasons why a claim fails: with True if it must, None if it may, and False if not.
 
     Source: Art. 4A, 4C(2) and 4E.
@@ -38,35 +38,35 @@ def reasons_against(act: acts.Register, first_filing: RightState, case: EntryCon
     )
     yield "priority-not-offered", not is_compatible or kind in {Kind.GEOGRAPHICAL_INDICATION, Kind.WORK, Kind.SECRET}
     yield "priority-other-applicant", act.owner not in first_filing.parties
-    is_other_mark = kind is Kind.TRADE_MARK and differ(act.words, first_filing)
-    yield "priority-other-subject", is_other_mark or not overlap(act.nice_classes, tuple(first_filing.scope))
+    is_other_mark = kind is Kind.TRADE_MARK and has_different_words(act.words, first_filing)
+    yield "priority-other-subject", is_other_mark or not classes_overlap(act.nice_classes, tuple(first_filing.scope))
 
     yield "priority-not-first", _has_claimed_priority(first_filing)
     claimed_classes = _restrict_to_scope(frozenset(act.nice_classes), first_filing)
-    previously_filed = filed_before(first_filing, claimed_classes, case)
+    previously_filed = find_previously_filed_classes(first_filing, claimed_classes, case)
     yield "priority-not-first", None if previously_filed is None else previously_filed >= (claimed_classes or {0})
 
 
-def differ(words: str, earlier_right: RightState) -> bool:
+def has_different_words(words: str, earlier_right: RightState) -> bool:
     """Return whether a filing and an earlier right both have words, and these differ."""
-    return bool(words and earlier_right.words) and comparable(words) != comparable(earlier_right.words)
+    return bool(words and earlier_right.words) and normalise_words(words) != normalise_words(earlier_right.words)
 
 
-def claim_of(act: acts.Register, first_filing: RightState, case: EntryContext) -> Claim:
+def build_claim(act: acts.Register, first_filing: RightState, case: EntryContext) -> PriorityClaim:
     """Build a filing's claim of priority. Whether it failed is taken from the entry's event."""
     classes = _restrict_to_scope(frozenset(act.nice_classes), first_filing)
-    objections = {applies for _, applies in reasons_against(act, first_filing, case)}
+    objections = {applies for _, applies in check_priority_claim(act, first_filing, case)}
     if True in objections:
         is_sound = False
     elif None in objections:
         is_sound = None
     else:
         is_sound = True
-        classes -= filed_before(first_filing, classes, case) or set()
-    return Claim(first_filing.filed, classes, case.event.reason, is_sound=is_sound, first=first_filing.name)
+        classes -= find_previously_filed_classes(first_filing, classes, case) or set()
+    return PriorityClaim(first_filing.filed, classes, case.event.reason, is_sound=is_sound, first=first_filing.name)
 
 
-def take(case: EntryContext) -> None:
+def apply_claim(case: EntryContext) -> None:
     """Mark the first filing as having given priority, if the right's claim holds."""
     claim = case.record.claim
     if claim is None or claim.lost:
@@ -77,7 +77,7 @@ def take(case: EntryContext) -> None:
             case.record.leave("like-mark", periods=False)
 
 
-def of_designation(act: acts.Extend, designation: Asked, case: EntryContext) -> Asked:
+def add_designation_priority(act: acts.Extend, designation: Asked, case: EntryContext) -> Asked:
     """Return the designation with its priority date, if it has one.
 
     A PCT national phase always does. Any other designation must claim it, in time and from a first filing.
@@ -88,7 +88,7 @@ def of_designation(act: acts.Extend, designation: Asked, case: EntryContext) -> 
         return designation._replace(priority=priority_day)
     if not designation.route or not act.claims_priority:
         return designation
-    if case.day >= priority_over(priority_day, record.kind.value, case.closing):
+    if case.day >= find_day_after_priority_period(priority_day, record.kind.value, case.closing):
         return designation
 
     claim = record.claim
@@ -97,7 +97,7 @@ def of_designation(act: acts.Extend, designation: Asked, case: EntryContext) -> 
     if record.origin == WIPO or _has_claimed_priority(record):
         return designation
 
-    previously_filed = filed_before(record, record.scope, case)
+    previously_filed = find_previously_filed_classes(record, record.scope, case)
     if previously_filed is None:
         record.leave("like-mark", periods=False)
         return designation
@@ -116,7 +116,9 @@ def _restrict_to_scope(classes: frozenset[int], record: RightState) -> frozenset
     return classes & (record.scope or classes)
 
 
-def filed_before(filing: RightState, classes: frozenset[int], case: EntryContext) -> frozenset[int] | None:
+def find_previously_filed_classes(
+    filing: RightState, classes: frozenset[int], case: EntryContext
+) -> frozenset[int] | None:
     """Return those of these classes for which an owner had applied before this filing (Art. 4C(2)). None if unknown.
 
     Class 0 stands for a right without classes.
@@ -155,4 +157,4 @@ def _is_superseded(older_filing: RightState, filing: RightState) -> bool | None:
         return None
     if part.state in _NEVER_PROTECTED:
         return dates.ended <= filing.filed
-    return part.state in PENDING and dates.lapses <= min(filing.filed, part.life.granted)
+    return part.state in PENDING_STATES and dates.lapses <= min(filing.filed, part.life.granted)

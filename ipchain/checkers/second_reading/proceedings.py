@@ -3,20 +3,26 @@
 `effects` works out which classes a decision removes.
 """
 
-from ipchain.checkers.second_reading.licences import overlap, running
-from ipchain.checkers.second_reading.record import OPPOSED, PENDING, Attack, DecisionSubject, EntryContext
+from ipchain.checkers.second_reading.licences import classes_overlap, list_licences_in_force
+from ipchain.checkers.second_reading.record import (
+    CONTESTED_STATES,
+    PENDING_STATES,
+    DecisionSubject,
+    EntryContext,
+    TrackedChallenge,
+)
 from ipchain.rights.actions import Challenge, Decide, Oppose, Surrender, Use
 
 
-def read(case: EntryContext) -> None:
+def prepare_proceedings(case: EntryContext) -> None:
     """Prepare the context of a challenge or a decision. For a decision, set `case.decided` to its subject."""
     # A right that came from elsewhere may already be opposed, without an entry here that says so.
-    if case.state in OPPOSED and all(challenge.ground != "opposition" for challenge in case.pending):
-        case.record.attacks.append(Attack(case.office, "", "opposition", "", (), case.day))
+    if case.state in CONTESTED_STATES and all(challenge.ground != "opposition" for challenge in case.pending):
+        case.record.attacks.append(TrackedChallenge(case.office, "", "opposition", "", (), case.day))
 
     if not isinstance(case.act, Decide):
         return
-    challenges = chosen(case.act, case)
+    challenges = find_decided_challenges(case.act, case)
     if not challenges:
         return
 
@@ -27,10 +33,10 @@ def read(case: EntryContext) -> None:
     case.decided = DecisionSubject(challenges, may_be_partial, is_still_opposed)
 
 
-def chosen(act: Decide, case: EntryContext) -> list[Attack]:
+def find_decided_challenges(act: Decide, case: EntryContext) -> list[TrackedChallenge]:
     """List the challenges that a decision is about: the one it names, else the oppositions, else all pending ones."""
     pending = case.pending
-    if case.state in PENDING:
+    if case.state in PENDING_STATES:
         # A decision that was received before the registration cannot concern a later challenge to that registration.
         pending = [challenge for challenge in pending if challenge.ground in {"opposition", "title"}]
 
@@ -40,26 +46,26 @@ def chosen(act: Decide, case: EntryContext) -> list[Attack]:
     return oppositions or pending
 
 
-def awaited(act: Surrender, case: EntryContext) -> list[Attack]:
+def list_non_use_challenges(act: Surrender, case: EntryContext) -> list[TrackedChallenge]:
     """List the pending requests for revocation that may stay this surrender (EUTMR Art. 57(2))."""
     return [
         challenge
         for challenge in case.pending
-        if challenge.ground == "non-use" and overlap(challenge.goods, act.part_of)
+        if challenge.ground == "non-use" and classes_overlap(challenge.goods, act.part_of)
     ]
 
 
-def licensed_to(act: Use, case: EntryContext) -> frozenset[int] | None:
+def find_licensed_classes(act: Use, case: EntryContext) -> frozenset[int] | None:
     """Return the classes for which the user had a licence here on the day of the use, or None without a licence."""
     licensed_goods = [
         licence.act.part_of or case.record.scope
-        for licence in running(case.record.licences, act.day or case.day)
+        for licence in list_licences_in_force(case.record.licences, act.day or case.day)
         if licence.act.licensee == act.by and case.office in licence.act.territory
     ]
     return frozenset[int]().union(*licensed_goods) if licensed_goods else None
 
 
-def follow(case: EntryContext) -> None:
+def update_proceedings(case: EntryContext) -> None:
     """Apply an accepted challenge, use, stayed surrender or decision. Ignore any other entry."""
     record = case.record
     act = case.act
@@ -68,13 +74,13 @@ def follow(case: EntryContext) -> None:
     match act:
         case Oppose() | Challenge():
             ground = getattr(act, "ground", "opposition")
-            record.attacks.append(Attack(case.office, reference, ground, act.by, goods, case.day))
+            record.attacks.append(TrackedChallenge(case.office, reference, ground, act.by, goods, case.day))
         case Use():
             if not goods and act.by not in {"", *record.parties}:  # a licensee uses only the licensed classes
-                goods = tuple(sorted(licensed_to(act, case) or ()))
+                goods = tuple(sorted(find_licensed_classes(act, case) or ()))
             record.uses.append((case.office, reference, goods, act.day or case.day))
         case Surrender() if case.event.outcome == "pending":
-            for challenge in awaited(act, case):
+            for challenge in list_non_use_challenges(act, case):
                 challenge.surrendered = frozenset(goods or record.scope).union(challenge.surrendered or ())
         case Decide() if case.decided:
             for challenge in case.decided.attacks:
@@ -84,7 +90,7 @@ def follow(case: EntryContext) -> None:
             pass
 
 
-def lapse(case: EntryContext) -> None:
+def lapse_challenges(case: EntryContext) -> None:
     """Let the challenges pending at this office lapse, because none passes to a newly opened part there."""
     for challenge in case.record.attacks:
         if challenge.office == case.office and challenge.result == "pending":

@@ -19,13 +19,18 @@ from unicodedata import normalize
 
 from msgspec import Struct
 
-from ipchain.checkers.entries import TAKES_EFFECT
-from ipchain.checkers.second_reading.dates import Dates, Registration
-from ipchain.checkers.second_reading.duties import Fee, Life
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
+from ipchain.checkers.second_reading.dates import InternationalRegistration, PartDates
+from ipchain.checkers.second_reading.duties import Fee, PartTimeline
 from ipchain.checkers.second_reading.legal_days import NEVER
-from ipchain.checkers.second_reading.licences import Granted, overlap, running
-from ipchain.checkers.second_reading.office_facts import OfficeFacts, closing_of, facts_of, get_fact_value
-from ipchain.checkers.second_reading.shares import Owners, by_party
+from ipchain.checkers.second_reading.licences import GrantedLicence, classes_overlap, list_licences_in_force
+from ipchain.checkers.second_reading.office_facts import (
+    OfficeFacts,
+    get_fact_value,
+    read_closing_days,
+    read_office_facts,
+)
+from ipchain.checkers.second_reading.shares import Owners, sum_shares_by_party
 from ipchain.names import OfficeId
 from ipchain.rights.actions import Action, RoyaltyTerms
 from ipchain.rights.calendar import ClosingDays
@@ -34,23 +39,23 @@ from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.trace import EntryExecuted
 
 WIPO: Final = OfficeId("IB")
-OPPOSED: Final = frozenset(("opposed", "pre-grant-challenge", "challenged", "post-grant-challenge"))
+CONTESTED_STATES: Final = frozenset(("opposed", "pre-grant-challenge", "challenged", "post-grant-challenge"))
 """The states in which an opposition or another challenge is pending."""
-PENDING: Final = frozenset(("filed", "examination", "published", "opposed", "pre-grant-challenge"))
-LIVE: Final = PENDING | OPPOSED | {"registered", "in-force", "in-grace"}
+PENDING_STATES: Final = frozenset(("filed", "examination", "published", "opposed", "pre-grant-challenge"))
+LIVE_STATES: Final = PENDING_STATES | CONTESTED_STATES | {"registered", "in-force", "in-grace"}
 """The states in which a right is pending or protected."""
-RUN_OUT: Final = frozenset(("surrendered", "expired", "ceased"))
+RUN_OUT_STATES: Final = frozenset(("surrendered", "expired", "ceased"))
 """The ends after which a right can still be challenged for invalidity or non-use."""
-FALLEN: Final = frozenset(("cancelled", "invalidated", "surrendered"))
+FALLEN_STATES: Final = frozenset(("cancelled", "invalidated", "surrendered"))
 """The states in which a designation can end together with its basis."""
-ENDED: Final = FALLEN | {"refused", "rejected", "withdrawn"}
+ENDED_BY_ENTRY_STATES: Final = FALLEN_STATES | {"refused", "rejected", "withdrawn"}
 """The ends that an entry brings about, as opposed to the passage of time."""
-OVER: Final = ENDED | {"expired", "ceased", "discontinued"}
-STAGES: Final = {
+TERMINAL_STATES: Final = ENDED_BY_ENTRY_STATES | {"expired", "ceased", "discontinued"}
+STAGE_BY_STATE: Final = {
     "published": "published", "registered": "protected", "in-force": "protected", "in-grace": "grace",
     "expired": "over", "ceased": "over",
 }  # fmt: skip
-"""The stage of `Dates` for each state that the passage of time leads from or to."""
+"""The stage of `PartDates` for each state that the passage of time leads from or to."""
 _STATE_BY_STAGE: Final = {"published": "published", "protected": "registered", "grace": "in-grace"}
 
 UNSEEN: Final = "unseen"
@@ -79,7 +84,7 @@ class Part(Struct):
     is_revoked: bool = False
     ended_by: int = 0
     """The number, counted from 1, of the entry by which its own office ended the part."""
-    dates: Dates | None = None
+    dates: PartDates | None = None
     awaits: frozenset[str] = frozenset()
     """The verbs of the entries that the part still awaits from its office: `advertise`, `grant`."""
     unclaimed: frozenset[int] = frozenset()
@@ -91,12 +96,12 @@ class Part(Struct):
         return Asked(self.filed, self.route, priority=self.priority, unclaimed=self.unclaimed)
 
     @property
-    def life(self) -> Life:
+    def life(self) -> PartTimeline:
         """The days on which the part's fees depend."""
         dates = self.dates
         assert dates is not None
-        is_waiting = self.state in PENDING and (dates.stage != "published" or dates.window_ends >= NEVER)
-        return Life(dates.filed, dates.opened, NEVER if is_waiting else dates.protected, dates.longest)
+        is_waiting = self.state in PENDING_STATES and (dates.stage != "published" or dates.window_ends >= NEVER)
+        return PartTimeline(dates.filed, dates.opened, NEVER if is_waiting else dates.protected, dates.longest)
 
 
 class Asked(NamedTuple):
@@ -130,7 +135,7 @@ class Interest(NamedTuple):
     goods: tuple[int, ...]
 
 
-class Attack(Struct):
+class TrackedChallenge(Struct):
     """An opposition or other challenge, filed by the party `by` on `day`.
 
     `lost` has the classes that its decision removed. `counts_from` is the day from which that decision takes effect; it
@@ -159,12 +164,12 @@ class DecisionSubject(NamedTuple):
     remains pending.
     """
 
-    attacks: list[Attack]
+    attacks: list[TrackedChallenge]
     may_be_partial: bool
     is_still_opposed: bool
 
     @property
-    def first(self) -> Attack:
+    def first(self) -> TrackedChallenge:
         """The challenge whose ground the decision rests on."""
         return self.attacks[0]
 
@@ -188,7 +193,7 @@ class Deal(NamedTuple):
     is_whole: bool
 
 
-class Claim(NamedTuple):
+class PriorityClaim(NamedTuple):
     """A claim of priority or a transformation, by which `classes` rank from `day`.
 
     `lost` is the reason why the claim failed, and is empty if it holds. `first` names the first filing.
@@ -214,7 +219,7 @@ class Royalty(Struct):
     paid: int | None = 0
 
 
-class Abroad(Struct):
+class ForeignRecord(Struct):
     """What other ledgers have published about a right."""
 
     title_version: int = 0
@@ -249,7 +254,7 @@ class RightState(Struct):
     filed: int = 0
     words: str = ""
     scope: frozenset[int] = frozenset()
-    claim: Claim | None = None
+    claim: PriorityClaim | None = None
     parent: str = ""
     parts: dict[OfficeId, Part] = {}
     asked: dict[OfficeId, Asked] = {}
@@ -261,12 +266,12 @@ class RightState(Struct):
     unrecorded: dict[OfficeId, bool | None] = {}
     is_owner_at_wipo: bool = False
     """True if WIPO has entered the last change of owner, which then counts for Madrid designations."""
-    licences: list[Granted] = []
+    licences: list[GrantedLicence] = []
     royalties: list[Royalty] = []
     is_divided: bool = False
     gave_priority: bool = False
     interests: list[Interest] = []
-    attacks: list[Attack] = []
+    attacks: list[TrackedChallenge] = []
     uses: list[tuple[OfficeId, str, tuple[int, ...], int]] = []
     deals: list[Deal] = []
     batches: dict[str, tuple[str, str]] = {}
@@ -274,14 +279,14 @@ class RightState(Struct):
     hand_overs: set[str] = set()
     entries: list[tuple[str, OfficeId]] = []
     retitled: int = 0
-    international: Registration | None = None
+    international: InternationalRegistration | None = None
     fees: dict[tuple[OfficeId, str], Fee] = {}
     beside_secret: frozenset[tuple[OfficeId, str]] = frozenset()
     """The entries on a trade secret whose confidential text is not the secret itself."""
     sold_at: frozenset[OfficeId] = frozenset()
     """The offices that the territory of an assignment has named."""
     fell_by_entry: frozenset[OfficeId] = frozenset()
-    abroad: Abroad | None = None
+    abroad: ForeignRecord | None = None
     designated: frozenset[OfficeId] = frozenset()
     """The offices designated under a treaty. This field and the next four also cover the rights split off this one."""
     is_renewed: bool = False
@@ -301,7 +306,7 @@ class RightState(Struct):
         if contents and self.contents_gap in {"", UNSEEN}:
             self.contents_gap = gap
 
-    def dates(self, office: OfficeId) -> Dates | None:
+    def dates(self, office: OfficeId) -> PartDates | None:
         """Return the right's periods in one register, or None if they are unknown."""
         part = self.parts.get(office)
         return part.dates if part and not self.periods_gap else None
@@ -316,7 +321,7 @@ class RightState(Struct):
 
     def share(self, party: str) -> Fraction:
         """Return the party's share of the title."""
-        return by_party(self.owners).get(party, Fraction(0))
+        return sum_shares_by_party(self.owners).get(party, Fraction(0))
 
     @property
     def parties(self) -> set[str]:
@@ -351,9 +356,9 @@ class RightState(Struct):
             is_claimed = nice_class is None or nice_class in claim.classes
             if is_claimed:
                 return claim.day
-        return self.rank_by(self.parts[office].asked, nice_class)
+        return self.find_designation_rank(self.parts[office].asked, nice_class)
 
-    def rank_by(self, designation: Asked, nice_class: int | None) -> int:
+    def find_designation_rank(self, designation: Asked, nice_class: int | None) -> int:
         """Return the day from which a designation ranks. The basis's priority covers only the classes of its claim."""
         if not designation.priority or nice_class in designation.unclaimed:
             return designation.day
@@ -361,7 +366,7 @@ class RightState(Struct):
         return self.filed if is_beyond_claim else designation.priority
 
 
-class Book:
+class RecordBook:
     """The records of all rights on one ledger, with the ledger's date and the law of each office.
 
     `courts` maps each court to the office over whose register it has jurisdiction. `abroad` has the law of the offices
@@ -394,7 +399,7 @@ class Book:
     @cached_property
     def laws(self) -> dict[OfficeId, OfficeFacts]:
         """The legal facts of each office, under the edition of the law with which the ledger began."""
-        return {office: facts_of(profile) for office, profile in {**self.abroad, **self.profiles}.items()}
+        return {office: read_office_facts(profile) for office, profile in {**self.abroad, **self.profiles}.items()}
 
     def has(self, clause: Clause) -> bool:
         """Return whether the ledger's law has this clause, or once had it."""
@@ -415,7 +420,7 @@ class Book:
         self.records[name] = record
         return record
 
-    def put_away(self, record: RightState, office: OfficeId) -> None:
+    def compact_record(self, record: RightState, office: OfficeId) -> None:
         """Store a record compactly if it has only owners and its state at this office."""
         state = record.shown.get(office, "")
         if not record.has_parts and record == RightState(record.name, record.owners, {office: state}):
@@ -426,7 +431,7 @@ class Book:
         record = self.records.get(name)
         return None if record is None or record.contents_gap else record
 
-    def dated(self, name: str) -> RightState | None:
+    def find_with_periods(self, name: str) -> RightState | None:
         """Return the record of a right if its periods are tracked, else None."""
         record = self.records.get(name)
         return None if record is None or record.periods_gap else record
@@ -453,7 +458,7 @@ class Book:
 
     def note_mark(self, name: str, words: str) -> None:
         """Index a right by words that it has had."""
-        if key := comparable(words):
+        if key := normalise_words(words):
             self.marks.setdefault(key, {})[name] = None
 
     def lives(self, record: RightState, office: OfficeId, day: int) -> bool | None:
@@ -463,7 +468,7 @@ class Book:
             return False
         if part.protected_by_silence > day:
             return None
-        if part.state not in LIVE:
+        if part.state not in LIVE_STATES:
             return None if day < self.ledger_day else False
         if (dates := record.dates(office)) is not None:
             return dates.lives(day)
@@ -478,22 +483,22 @@ class Book:
         if is_live is None:
             return None
         dates = record.dates(office)
-        if dates is None or part.state not in LIVE:
+        if dates is None or part.state not in LIVE_STATES:
             return part.state
 
-        stage = dates.stage_on(day)
+        stage = dates.find_stage(day)
         if is_live:
-            return part.state if stage in {"", STAGES.get(part.state)} else _STATE_BY_STAGE[stage]
+            return part.state if stage in {"", STAGE_BY_STATE.get(part.state)} else _STATE_BY_STAGE[stage]
 
         international = dates.follows
-        if international is not None and international.fell(day) <= day and stage != "over":
+        if international is not None and international.find_fall_day(day) <= day and stage != "over":
             if international.renounced < NEVER:
                 return "surrendered"
             basis = record.basic_part if international.is_at_wipo else None
             return basis.state if basis else "cancelled"
         return "expired" if dates.protected < dates.lapses else "discontinued"
 
-    def fallen(self, record: RightState, office: OfficeId) -> dict[int, int] | None:
+    def find_fallen_classes(self, record: RightState, office: OfficeId) -> dict[int, int] | None:
         """Map each class that a Madrid designation lost with its basic mark to the day of loss. None if unknown.
 
         Class 0 stands for a mark without classes.
@@ -508,25 +513,25 @@ class Book:
             return None
 
         part = record.parts[office]
-        fell_on = dates.fell(self.today) if dates.follows.renounced == NEVER else NEVER
+        fell_on = dates.find_fall_day(self.today) if dates.follows.renounced == NEVER else NEVER
         loss_days = dict.fromkeys(record.scope or {0}, fell_on) | record.lost_with_basis()
         last_day = min(self.today, dates.ended - 1)
 
         fallen_classes = {}
         for nice_class in loss_days.keys() - part.lost.keys():
             day = loss_days[nice_class]
-            if part.filed <= day <= last_day and dates.lives(day - 1) and dates.stage_on(day) != "over":
+            if part.filed <= day <= last_day and dates.lives(day - 1) and dates.find_stage(day) != "over":
                 fallen_classes[nice_class] = day
         return fallen_classes
 
     def namesakes(self, record: RightState) -> Iterator[RightState | None]:
         """Yield the other rights with the same words. None stands for a right whose contents are unknown."""
-        words = comparable(record.words)
+        words = normalise_words(record.words)
         if words and self.has_links:
             yield None
         for name in self.marks.get(words, ()):
             namesake = self.known(name)
-            if name != record.name and (namesake is None or comparable(namesake.words) == words):
+            if name != record.name and (namesake is None or normalise_words(namesake.words) == words):
                 yield namesake
 
     def like_marks(
@@ -560,7 +565,7 @@ class EntryContext(Struct):
     the entry takes effect. `live` has the offices at which the right is pending or protected.
     """
 
-    book: Book
+    book: RecordBook
     event: EntryExecuted
     record: RightState
     office: OfficeId
@@ -587,7 +592,7 @@ class EntryContext(Struct):
     @property
     def is_taken(self) -> bool:
         """Whether the entry took effect."""
-        return self.event.outcome in TAKES_EFFECT
+        return self.event.outcome in EFFECTIVE_OUTCOMES
 
     @property
     def family(self) -> RightState:
@@ -611,27 +616,27 @@ class EntryContext(Struct):
         return self.record.classes(self.office)
 
     @property
-    def dates(self) -> Dates | None:
+    def dates(self) -> PartDates | None:
         """The periods of that part, or None if they are unknown."""
         return self.record.dates(self.office)
 
     @property
     def closing(self) -> ClosingDays:
         """The days on which the entry's office is closed."""
-        return closing_of(self.law)
+        return read_closing_days(self.law)
 
     @property
-    def by_court(self) -> bool:
+    def is_signed_by_court(self) -> bool:
         """Whether the court with jurisdiction over this register signed the entry."""
         return self.book.courts.get(self.event.signer) == self.office
 
     @property
-    def licences(self) -> list[Granted]:
+    def licences(self) -> list[GrantedLicence]:
         """The licences in force on the entry's day."""
-        return running(self.record.licences, self.day)
+        return list_licences_in_force(self.record.licences, self.day)
 
     @property
-    def pending(self) -> list[Attack]:
+    def pending(self) -> list[TrackedChallenge]:
         """The challenges that await a decision in the entry's register."""
         part = self.record.parts.get(self.office)
         return [
@@ -639,13 +644,13 @@ class EntryContext(Struct):
             for challenge in self.record.attacks
             if challenge.office == self.office
             and challenge.result == "pending"
-            and is_open_to(challenge.ground, self.state, part)
+            and is_open_to_challenge(challenge.ground, self.state, part)
         ]
 
     @property
     def interests(self) -> list[Interest]:
         """The pledges, seizures and insolvencies that still stand."""
-        return standing(self.record, self.live)
+        return list_standing_interests(self.record, self.live)
 
     def fact(self, path: str, office: OfficeId | None = None) -> Any:
         """Return a legal fact for this kind of right at an office, by default the entry's. None if it is unknown."""
@@ -653,31 +658,31 @@ class EntryContext(Struct):
         return get_fact_value(profile.fact(f"registers.{self.record.kind.value}.{path}"))
 
 
-def is_open_to(ground: str, state: str, part: Part | None) -> bool:
+def is_open_to_challenge(ground: str, state: str, part: Part | None) -> bool:
     """Return whether a part in this state can be challenged on this ground.
 
     A surrendered or expired right can still be declared invalid or revoked for non-use, because that is retroactive.
     """
-    has_run_out = state in RUN_OUT and not (part and part.is_revoked)
-    return state in LIVE or (has_run_out and ground in {"invalidity", "non-use"})
+    has_run_out = state in RUN_OUT_STATES and not (part and part.is_revoked)
+    return state in LIVE_STATES or (has_run_out and ground in {"invalidity", "non-use"})
 
 
-def awaited_at(office: OfficeId, awaits: Iterable[tuple[OfficeId, str]]) -> frozenset[str]:
+def find_awaited_verbs(office: OfficeId, awaits: Iterable[tuple[OfficeId, str]]) -> frozenset[str]:
     """Return the verbs of the entries that a filing or extension makes this office's part wait for."""
     return frozenset(verb for awaited_office, verb in awaits if awaited_office == office)
 
 
-def standing(record: RightState, live_offices: frozenset[OfficeId]) -> list[Interest]:
+def list_standing_interests(record: RightState, live_offices: frozenset[OfficeId]) -> list[Interest]:
     """List the interests in live parts and classes. An insolvency counts only while the debtor is an owner."""
     return [
         interest
         for interest in record.interests
         if interest.office in live_offices
-        and overlap(interest.goods, tuple(record.classes(interest.office)))
+        and classes_overlap(interest.goods, tuple(record.classes(interest.office)))
         and (interest.sort != "insolvency" or interest.debtor in record.parties)
     ]
 
 
-def comparable(words: str) -> str:
+def normalise_words(words: str) -> str:
     """Normalise the words of a mark. Case, spacing and Unicode form do not distinguish marks."""
     return " ".join(normalize("NFKC", words).casefold().split())

@@ -2,7 +2,7 @@
 
 A rule yields each reason with True if the entry must be refused for it, with None if it may be, and with False if the
 reason does not apply. An accepted entry must have no reason with True. An entry that was refused for a reason in
-`JUDGED` must have True or None for that reason.
+`JUDGED_REASONS` must have True or None for that reason.
 
 This module has the checks that all acts share, and the table that leads to the rule for each type of act.
 """
@@ -12,16 +12,16 @@ from typing import Any, Final
 
 from ipchain.checkers.second_reading import challenge_refusals, dealing_refusals, filing_refusals, payments, restoration
 from ipchain.checkers.second_reading.duties import as_renewal
-from ipchain.checkers.second_reading.record import LIVE, EntryContext, Reasons
+from ipchain.checkers.second_reading.record import LIVE_STATES, EntryContext, Reasons
 from ipchain.names import OfficeId
 from ipchain.rights import actions as acts
 
-CLAIMS: Final = frozenset(
+PRIORITY_CLAIM_REASONS: Final = frozenset(
     ("priority-not-offered", "priority-other-applicant", "priority-other-subject", "priority-not-first")
 )
 """The reasons for which a filing loses its priority, but is still entered."""
 
-JUDGED: Final = CLAIMS | {
+JUDGED_REASONS: Final = PRIORITY_CLAIM_REASONS | {
     "no-part-here", "life-cycle", "nothing-to-decide", "not-registered", "challenge-pending", "window-open",
     "unknown-right", "right-exists", "kind-not-kept", "law-not-stated", "name-missing", "class-unknown",
     "number-taken", "earlier-mark", "priority-unknown", "basis-unknown", "route-not-offered", "nothing-to-transform",
@@ -72,7 +72,7 @@ _RULES: Final[Mapping[type, Callable[[Any, EntryContext], Reasons]]] = {
     acts.Grant: challenge_refusals.check_grant,
     acts.Refuse: challenge_refusals.check_refusal,
     acts.Advertise: challenge_refusals.check_publication,
-    acts.Restore: lambda _act, case: restoration.reasons_against(case),
+    acts.Restore: lambda _act, case: restoration.check_restoration(case),
     acts.Pay: lambda _act, _case: iter(()),  # a payment's own reasons come before the shared checks
 }
 
@@ -82,10 +82,10 @@ def has_rule(act: acts.Action) -> bool:
     return type(act) in _RULES
 
 
-def reasons_against(act: acts.Action, case: EntryContext) -> Reasons:
+def list_refusal_reasons(act: acts.Action, case: EntryContext) -> Reasons:
     """Yield every reason for which this entry could be refused, each with whether it applies."""
     if isinstance(act, acts.Pay):
-        yield from payments.reasons_against(act, case)
+        yield from payments.check_payment(act, case)
         if act.duty == "royalty":
             return
         act = as_renewal(act)
@@ -94,7 +94,7 @@ def reasons_against(act: acts.Action, case: EntryContext) -> Reasons:
     yield "name-missing", not all(names)
     if isinstance(act, acts.Assign | acts.License | acts.Pledge | acts.Insolvency):
         yield "same-party", names[0] == names[1]
-    yield "not-a-court", getattr(act, "ordered", False) and not case.by_court
+    yield "not-a-court", getattr(act, "ordered", False) and not case.is_signed_by_court
 
     needs_part = not isinstance(act, acts.Register | acts.Answer)
     if needs_part:
@@ -104,7 +104,9 @@ def reasons_against(act: acts.Action, case: EntryContext) -> Reasons:
             yield "no-part-here", None if may_be_international else True
             yield "life-cycle", None if may_be_international else False
             return
-        if case.state not in LIVE and not isinstance(act, acts.Correct | acts.Challenge | acts.Decide | acts.Restore):
+        if case.state not in LIVE_STATES and not isinstance(
+            act, acts.Correct | acts.Challenge | acts.Decide | acts.Restore
+        ):
             yield "life-cycle", None if may_be_international else True
 
     if isinstance(act, acts.Assign | acts.Pledge | acts.License) and not getattr(act, "inherited", False):

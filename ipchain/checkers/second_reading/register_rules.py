@@ -14,17 +14,22 @@ from datetime import date
 from typing import Final
 
 from ipchain.checkers.second_reading import payments, shown
-from ipchain.checkers.second_reading.deposits import DepositRules, Wrong
+from ipchain.checkers.second_reading.deposits import DepositRules, Violations
 from ipchain.checkers.second_reading.record import UNSEEN, EntryContext, RightState
-from ipchain.checkers.second_reading.refusals import CLAIMS, JUDGED, has_rule, reasons_against
-from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, Reader, Tracker, gap_of
+from ipchain.checkers.second_reading.refusals import (
+    JUDGED_REASONS,
+    PRIORITY_CLAIM_REASONS,
+    has_rule,
+    list_refusal_reasons,
+)
+from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, TrackedGuarantee, Tracker, explain_missing_variants
 from ipchain.checkers.verdict import Handlers, observation_sentence
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import DEPOSIT_VERBS, Action, Import, Register
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import neighbours_of
+from ipchain.scenario.parts import build_neighbours
 from ipchain.scenario.sections.steps import Verify
 from ipchain.trace import (
     BlockCommitted,
@@ -50,7 +55,7 @@ from ipchain.trace import (
 _DAY_US: Final = 86_400 * SECOND
 
 
-class RegisterRules(Reader):
+class RegisterRules(TrackedGuarantee):
     """Checks the rights that the scenario's steps name, and the rights split off them.
 
     `judged` counts the entries that were checked for refusal.
@@ -61,9 +66,11 @@ class RegisterRules(Reader):
     def __init__(self, scenario: Scenario) -> None:
         steps = scenario.steps
         profiles = {office.code: office.legal for office in scenario.offices}
-        linked_profiles = neighbours_of(scenario).linked_profiles
+        linked_profiles = build_neighbours(scenario).linked_profiles
         named_rights = (step.right for step in steps if step.right)
-        super().__init__(Tracker(profiles, latest_start(scenario), linked_profiles, scenario.courts, named_rights))
+        super().__init__(
+            Tracker(profiles, find_latest_start_date(scenario), linked_profiles, scenario.courts, named_rights)
+        )
 
         self.judged = 0
         self._book = self.tracker.book
@@ -134,7 +141,7 @@ class RegisterRules(Reader):
         act = case.act
         if act is None or not case.is_read:
             return
-        if self._has_forked or self.tracker.has_other_law(event.height):
+        if self._has_forked or self.tracker.has_law_changed(event.height):
             return
 
         if self._deposits is not None:
@@ -161,7 +168,7 @@ class RegisterRules(Reader):
             self.judged += 1
             self._check_outcome(now, act, case.variants)
         elif not case.is_taken:
-            gap = gap_of(act, case)
+            gap = explain_missing_variants(act, case)
             if gap:
                 self.miss(record.name, gap)
 
@@ -179,13 +186,13 @@ class RegisterRules(Reader):
         event = variants[0].event
         register = variants[0].office
         # A filing whose claim of priority has failed is still entered, and its event gives the reason.
-        excused_reasons = CLAIMS if event.reason else ()
+        excused_reasons = PRIORITY_CLAIM_REASONS if event.reason else ()
 
         is_stated_reason_possible = False
         mandatory_reasons = []  # the first of each variant that has one
         for variant in variants:
             first_mandatory_reason = ""
-            for reason, applies in reasons_against(act, variant):
+            for reason, applies in list_refusal_reasons(act, variant):
                 if reason == event.reason and applies is not False:
                     is_stated_reason_possible = True
                 if applies and not first_mandatory_reason and reason not in excused_reasons:
@@ -195,17 +202,22 @@ class RegisterRules(Reader):
 
         if variants[0].is_taken and len(mandatory_reasons) == len(variants):
             self._report_violation(now, event, "register-rules.taken", register, reason=mandatory_reasons[0])
-        if event.reason in JUDGED and not is_stated_reason_possible:
+        if event.reason in JUDGED_REASONS and not is_stated_reason_possible:
             self._report_violation(now, event, "register-rules.refused", register, reason=event.reason)
 
     def _report_violation(self, now: Micros, event: EntryExecuted, key: str, register: OfficeId, **facts: str) -> None:
-        facts |= {"day": shown.iso(self._book.today), "register": register, "right": event.right, "verb": event.verb}
-        self.tally.break_(now, key, (event.office,), ((now, event),), **facts)
+        facts |= {
+            "day": shown.format_iso_day(self._book.today),
+            "register": register,
+            "right": event.right,
+            "verb": event.verb,
+        }
+        self.tally.record_violation(now, key, (event.office,), ((now, event),), **facts)
 
-    def _report_deposit_violations(self, now: Micros, event: Event, violations: Wrong) -> None:
+    def _report_deposit_violations(self, now: Micros, event: Event, violations: Violations) -> None:
         self.tally.checks += 1
         for key, facts in violations:
-            self.tally.break_(now, f"register-rules.{key}", (), ((now, event),), **facts)
+            self.tally.record_violation(now, f"register-rules.{key}", (), ((now, event),), **facts)
 
     # ---- how far each office has got -------------------------------------------------------------
 
@@ -236,7 +248,7 @@ class RegisterRules(Reader):
         reported.
         """
         is_reported = not height or height in self._block_hashes
-        return is_reported and not (self._has_forked or self.tracker.has_other_law(height))
+        return is_reported and not (self._has_forked or self.tracker.has_law_changed(height))
 
     def _is_final_day_known(self, now: Micros) -> bool:
         """Return whether the run ends on the calendar's day: not if it lasted a day or more, or a clock was ahead."""
@@ -266,7 +278,9 @@ class RegisterRules(Reader):
 
         certificate = self._certificates_by_step[self._issuing_steps[event.step]]
         latest_day = max(self._book.ledger_day, self._calendar_day) + now // _DAY_US + 1
-        allowed_reasons = shown.why_outdated(record, certificate.entry, certificate.office, self._book, latest_day)
+        allowed_reasons = shown.list_allowed_certificate_reasons(
+            record, certificate.entry, certificate.office, self._book, latest_day
+        )
         if allowed_reasons is not None:
             expected_reason = event.reason if event.reason in allowed_reasons else min(allowed_reasons)
             self._check_equal(now, event, "certificate", event.reason, expected_reason)
@@ -298,28 +312,28 @@ class RegisterRules(Reader):
         if not record:
             return
 
-        for subject, reported, expected in shown.compared(register, event, record, self._book):
+        for subject, reported, expected in shown.compare_right(register, event, record, self._book):
             self._check_equal(now, event, subject, reported, expected)
         if self._is_final_day_known(now):
-            for subject, reported, expected in shown.lives(register, record, self._book, self._calendar_day):
+            for subject, reported, expected in shown.compare_liveness(register, record, self._book, self._calendar_day):
                 self._check_equal(now, event, subject, reported, expected)
 
     def _check_rank(self, now: Micros, event: RankShown) -> None:
         record = self._find_comparable_record(event.office, event.right)
         if record and event.office in record.parts and event.office not in record.asked:
-            self._check_equal(now, event, "rank", event.day, shown.iso(record.rank(event.office)))
+            self._check_equal(now, event, "rank", event.day, shown.format_iso_day(record.rank(event.office)))
 
     def _check_duty(self, now: Micros, event: DutyShown) -> None:
         record = self._find_comparable_record(event.office, event.right)
         if record and self._is_final_day_known(now):
-            for reported, expected in payments.compared(event, record, self._book, self._calendar_day):
+            for reported, expected in payments.compare_duty(event, record, self._book, self._calendar_day):
                 self._check_equal(now, event, "owed", reported, expected)
 
     def _check_last_day(self, now: Micros, event: LastDayShown) -> None:
         record = self._find_comparable_record(event.office, event.right)
         if not record or not self._is_final_day_known(now):
             return
-        expected_day = shown.last_day(record, event.office, self._calendar_day)
+        expected_day = shown.find_last_day(record, event.office, self._calendar_day)
         if expected_day is not None:
             self._check_equal(now, event, "last-day", event.day, expected_day)
 
@@ -342,7 +356,7 @@ class RegisterRules(Reader):
             "said": _format_value(reported),
             "due": _format_value(expected),
         }
-        self.tally.break_(
+        self.tally.record_violation(
             now,
             "register-rules.shown",
             (event.office,),

@@ -3,8 +3,8 @@
 Only simple histories are covered. For any other, the functions return None and nothing is checked.
 """
 
-from ipchain.checkers.second_reading.legal_days import after_period
-from ipchain.checkers.second_reading.office_facts import closing_of, get_fact_value
+from ipchain.checkers.second_reading.legal_days import find_day_after_period
+from ipchain.checkers.second_reading.office_facts import get_fact_value, read_closing_days
 from ipchain.checkers.second_reading.record import WIPO, Deal, RightState
 from ipchain.checkers.second_reading.shares import Owners
 from ipchain.rights.legal_profile import Effect, Kind, LegalProfile
@@ -83,6 +83,6 @@ def find_prevailing_deal(
     recordal_period = get_fact_value(law.fact("transfer.record_within", kind))
     if effect is not Effect.RACE_NOTICE or recordal_period is None:
         return None
-    if newer_knew_of_older or older.day < after_period(older.signed, recordal_period, closing_of(law)):
+    if newer_knew_of_older or older.day < find_day_after_period(older.signed, recordal_period, read_closing_days(law)):
         return older
     return newer

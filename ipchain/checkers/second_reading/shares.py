@@ -8,7 +8,7 @@ Owners = tuple[tuple[str, int, int], ...]
 """Owners of record: (party, numerator, denominator) of each share."""
 
 
-def is_whole(owners: Owners) -> bool:
+def is_whole_title(owners: Owners) -> bool:
     """Return whether the shares are positive and sum to exactly one."""
     if len(owners) == 1:
         _party, numerator, denominator = owners[0]
@@ -23,7 +23,7 @@ def is_whole(owners: Owners) -> bool:
     return total_numerator == total_denominator
 
 
-def by_party(owners: Owners) -> dict[str, Fraction]:
+def sum_shares_by_party(owners: Owners) -> dict[str, Fraction]:
     """Sum each party's shares. Denominators must be positive."""
     shares: dict[str, Fraction] = {}
     for party, numerator, denominator in owners:
@@ -31,18 +31,20 @@ def by_party(owners: Owners) -> dict[str, Fraction]:
     return shares
 
 
-def same_owners(first: Owners, second: Owners) -> bool:
+def are_same_owners(first: Owners, second: Owners) -> bool:
     """Return whether every party has the same total share in both, whatever the order."""
     if first == second:
         return True
-    return is_whole(first) and is_whole(second) and by_party(first) == by_party(second)
+    return (
+        is_whole_title(first) and is_whole_title(second) and sum_shares_by_party(first) == sum_shares_by_party(second)
+    )
 
 
-def after_sale(owners: Owners, act: Assign) -> Owners | None:
+def find_owners_after_sale(owners: Owners, act: Assign) -> Owners | None:
     """Return the owners after an assignment, or None unless the assignor holds the share that it names."""
-    if min(act.share_numerator, act.share_denominator) <= 0 or not is_whole(owners):
+    if min(act.share_numerator, act.share_denominator) <= 0 or not is_whole_title(owners):
         return None
-    shares = by_party(owners)
+    shares = sum_shares_by_party(owners)
     assigned_share = Fraction(act.share_numerator, act.share_denominator)
     if shares.get(act.assignor, 0) < assigned_share:
         return None

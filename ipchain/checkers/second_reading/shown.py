@@ -8,22 +8,30 @@ from collections.abc import Iterator
 from datetime import date
 
 from ipchain.checkers.second_reading.legal_days import NEVER
-from ipchain.checkers.second_reading.licences import overlap
+from ipchain.checkers.second_reading.licences import classes_overlap
 from ipchain.checkers.second_reading.office_facts import get_fact_value
-from ipchain.checkers.second_reading.record import LIVE, Book, RightState, is_open_to, standing
+from ipchain.checkers.second_reading.record import (
+    LIVE_STATES,
+    RecordBook,
+    RightState,
+    is_open_to_challenge,
+    list_standing_interests,
+)
 from ipchain.checkers.second_reading.rival_deals import find_owners_in_law, find_prevailing_deal
-from ipchain.checkers.second_reading.shares import same_owners
+from ipchain.checkers.second_reading.shares import are_same_owners
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.trace import ItemsShown, RegisterShown
 
-Compared = Iterator[tuple[str, object, object]]
+Comparisons = Iterator[tuple[str, object, object]]
 """Triples of a subject, the value that the office reports, and the expected value."""
 
 
-def compared(register: RegisterShown, items: ItemsShown, record: RightState, book: Book) -> Compared:
+def compare_right(register: RegisterShown, items: ItemsShown, record: RightState, book: RecordBook) -> Comparisons:
     """Compare the classes, uses, licensees, challenges, interests and owners that an office reports for a right."""
-    live_offices = frozenset(office for office, state in register.statuses if state in LIVE and office in record.parts)
+    live_offices = frozenset(
+        office for office, state in register.statuses if state in LIVE_STATES and office in record.parts
+    )
     for office, classes in items.classes:
         if office in live_offices:
             yield "classes", classes, tuple(sorted(record.classes(office)))
@@ -35,7 +43,7 @@ def compared(register: RegisterShown, items: ItemsShown, record: RightState, boo
     yield from _compare_challenges(items, record, dict(register.statuses))
 
     reported_interests = sorted(reference for _, reference, *_ in items.interests)
-    expected_interests = sorted(interest.reference for interest in standing(record, live_offices))
+    expected_interests = sorted(interest.reference for interest in list_standing_interests(record, live_offices))
     yield "interests", reported_interests, expected_interests
     for office in sorted(live_offices):
         yield from _compare_pledge_ranks(items, record, office, book.profiles[office])
@@ -44,7 +52,7 @@ def compared(register: RegisterShown, items: ItemsShown, record: RightState, boo
         if office not in live_offices:
             continue
         expected_owners = find_owners_in_law(record, book.profiles[office])
-        if expected_owners is not None and not same_owners(reported_owners, expected_owners):
+        if expected_owners is not None and not are_same_owners(reported_owners, expected_owners):
             reported_parties = [party for party, _, _ in reported_owners]
             expected_parties = [party for party, _, _ in expected_owners]
             yield "owners-in-law", reported_parties, expected_parties
@@ -52,7 +60,7 @@ def compared(register: RegisterShown, items: ItemsShown, record: RightState, boo
 
 def _compare_licensees(
     register: RegisterShown, record: RightState, live_offices: frozenset[OfficeId], day: int
-) -> Compared:
+) -> Comparisons:
     """Compare the licensees. A licence with a term may be missing, because the run may have gone on after `day`."""
     if record.asked:
         return  # an unanswered designation may have been accepted tacitly since
@@ -61,7 +69,9 @@ def _compare_licensees(
     certain_licensees = set()
     for licence in record.licences:
         offices = live_offices.intersection(licence.act.territory)
-        covers_live_class = any(overlap(licence.act.part_of, tuple(record.classes(office))) for office in offices)
+        covers_live_class = any(
+            classes_overlap(licence.act.part_of, tuple(record.classes(office))) for office in offices
+        )
         if not covers_live_class:
             continue
         if licence.until > day:
@@ -73,7 +83,7 @@ def _compare_licensees(
     yield "licensees", sorted(register.licensees), sorted(expected_licensees)
 
 
-def _compare_challenges(items: ItemsShown, record: RightState, states: dict[OfficeId, str]) -> Compared:
+def _compare_challenges(items: ItemsShown, record: RightState, states: dict[OfficeId, str]) -> Comparisons:
     """Compare each challenge's result, the classes lost by it and, if known, the day from which it takes effect."""
     reported_outcomes = {
         (office, reference): (result, lost_classes, effective_from)
@@ -84,16 +94,16 @@ def _compare_challenges(items: ItemsShown, record: RightState, states: dict[Offi
         if not challenge.reference or office not in record.parts or office in record.asked:
             continue
 
-        is_open = is_open_to(challenge.ground, states.get(office, ""), record.parts[office])
+        is_open = is_open_to_challenge(challenge.ground, states.get(office, ""), record.parts[office])
         result = "lapsed" if challenge.result == "pending" and not is_open else challenge.result
         expected: tuple[object, ...] = (result, challenge.lost)
         if challenge.counts_from is not None:
-            expected += (iso(challenge.counts_from),)
+            expected += (format_iso_day(challenge.counts_from),)
         reported = reported_outcomes.get((office, challenge.reference), ())[: len(expected)]
         yield "challenges", (challenge.reference, *reported), (challenge.reference, *expected)
 
 
-def _compare_pledge_ranks(items: ItemsShown, record: RightState, office: OfficeId, law: LegalProfile) -> Compared:
+def _compare_pledge_ranks(items: ItemsShown, record: RightState, office: OfficeId, law: LegalProfile) -> Comparisons:
     """Check that the prevailing pledge is listed first, if the register's only interests are two ranked pledges."""
     ranks = [(reference, rank) for register, reference, _, _, rank in items.interests if register == office]
     index_by_reference = {deal.reference: index for index, deal in enumerate(record.deals)}
@@ -109,7 +119,7 @@ def _compare_pledge_ranks(items: ItemsShown, record: RightState, office: OfficeI
         yield "first-pledge", listed_first.reference, winner.reference
 
 
-def lives(register: RegisterShown, record: RightState, book: Book, day: int) -> Compared:
+def compare_liveness(register: RegisterShown, record: RightState, book: RecordBook, day: int) -> Comparisons:
     """Check that each part whose periods are known is reported as live exactly if they say that it is."""
     for office, reported_state in register.statuses:
         if not record.dates(office) or office in record.asked:
@@ -118,14 +128,14 @@ def lives(register: RegisterShown, record: RightState, book: Book, day: int) -> 
         if should_be_live is None:
             continue
 
-        if should_be_live == (reported_state in LIVE):
+        if should_be_live == (reported_state in LIVE_STATES):
             expected_state = reported_state
         else:
             expected_state = "in-force" if should_be_live else "expired"
         yield "life", (office, reported_state), (office, expected_state)
 
 
-def last_day(record: RightState, office: OfficeId, day: int) -> str | None:
+def find_last_day(record: RightState, office: OfficeId, day: int) -> str | None:
     """Return the last day of protection of a national part that is protected, or has expired or lapsed by `day`.
 
     The result is an ISO date. It is empty if the law does not give the day, and None if it cannot be checked.
@@ -134,18 +144,18 @@ def last_day(record: RightState, office: OfficeId, day: int) -> str | None:
     part = record.parts.get(office)
     if dates is None or part is None:
         return None
-    if part.state not in LIVE or part.is_revoked:
+    if part.state not in LIVE_STATES or part.is_revoked:
         return None
     if dates.follows or office in record.asked:  # a designation
         return None
 
     if dates.lives(day):
-        has_running_term = dates.stage_on(day) == "protected" and dates.expires < NEVER - 1
-        return iso(dates.expires - 1) if has_running_term else None
+        has_running_term = dates.find_stage(day) == "protected" and dates.expires < NEVER - 1
+        return format_iso_day(dates.expires - 1) if has_running_term else None
     if dates.lapses <= dates.expires and dates.lapse_counts is None:
         return ""
 
-    ended_on = dates.ran_out()
+    ended_on = dates.find_effective_end()
     if ended_on is None:
         return None
     has_lost_all_classes = record.scope and not record.classes(office)
@@ -155,7 +165,7 @@ def last_day(record: RightState, office: OfficeId, day: int) -> str | None:
         if None in loss_days:
             return None
         ended_on = min(ended_on, max(filter(None, loss_days)))
-    return iso(ended_on - 1)
+    return format_iso_day(ended_on - 1)
 
 
 def _find_loss_day(record: RightState, office: OfficeId, nice_class: int) -> int | None:
@@ -174,12 +184,14 @@ def _find_loss_day(record: RightState, office: OfficeId, nice_class: int) -> int
     return proceedings_ended
 
 
-def iso(day: int) -> str:
+def format_iso_day(day: int) -> str:
     """Format a day as an ISO date, as events do. Day 0 gives an empty string."""
     return date.fromordinal(min(day, NEVER - 1)).isoformat() if day else ""
 
 
-def why_outdated(record: RightState, entry: str, issuer: OfficeId, book: Book, latest_day: int) -> set[str] | None:
+def list_allowed_certificate_reasons(
+    record: RightState, entry: str, issuer: OfficeId, book: RecordBook, latest_day: int
+) -> set[str] | None:
     """Return the reasons for which an office may call a genuine certificate of `entry` outdated, up to `latest_day`.
 
     An empty string among them means that the office may call it current. None means that any answer is accepted.

@@ -17,8 +17,8 @@ Whether the law allowed the transfer is decided in `ipchain.rights`.
 from typing import Final
 
 from ipchain.checkers.second_reading.record import EntryContext
-from ipchain.checkers.second_reading.shares import Owners, after_sale, is_whole, same_owners
-from ipchain.checkers.second_reading.tracker import Reader, Tracker
+from ipchain.checkers.second_reading.shares import Owners, are_same_owners, find_owners_after_sale, is_whole_title
+from ipchain.checkers.second_reading.tracker import TrackedGuarantee, Tracker
 from ipchain.names import Micros
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.rights.actions import IMPORT, Assign, Decide, Register
@@ -27,7 +27,7 @@ from ipchain.trace import EntryExecuted
 _CROSS_LEDGER_VERBS: Final = frozenset(("take", "settle", "open"))
 
 
-class OneOwner(Reader):
+class OneOwner(TrackedGuarantee):
     """Checks that shares sum to one, that only acts of transfer move the title, and that all offices agree on it."""
 
     name: Final = "one-owner"
@@ -48,7 +48,7 @@ class OneOwner(Reader):
         before = case.record.owners
         if violation := _find_violation(case, before, event.owners):
             facts = {"right": event.right, "office": event.office, "verb": event.verb, "outcome": event.outcome}
-            self.tally.break_(
+            self.tally.record_violation(
                 now, violation, (event.office,), ((now, event),), owners=event.owners, before=before, at=now, **facts
             )
 
@@ -57,7 +57,7 @@ class OneOwner(Reader):
         self.tally.checks += 1
         first_event = first[1]
         if first_event.owners != event.owners or first_event.right != event.right:
-            self.tally.break_(
+            self.tally.record_violation(
                 now,
                 "one-owner.differ",
                 (first_event.office, event.office),
@@ -75,34 +75,38 @@ def _find_violation(case: EntryContext, before: Owners, after: Owners) -> str:
     """Return the sentence key of the violation, or an empty string if the entry may leave these owners."""
     event = case.event
     act = case.act
-    is_unchanged = same_owners(after, before)
+    is_unchanged = are_same_owners(after, before)
 
     if not case.is_taken:
-        may_assign = isinstance(act, Assign) and act.assignor != act.assignee and after_sale(after, act)
+        may_assign = isinstance(act, Assign) and act.assignor != act.assignee and find_owners_after_sale(after, act)
         if event.reason == "not-owner" and may_assign:
             return "one-owner.owner-refused"
         return "" if is_unchanged else "one-owner.moved-without-effect"
 
     subject = case.decided
     if event.verb in _CROSS_LEDGER_VERBS:
-        is_as_requested = is_unchanged or (is_whole(after) and any(same_owners(after, title) for title in case.titles))
+        is_as_requested = is_unchanged or (
+            is_whole_title(after) and any(are_same_owners(after, title) for title in case.titles)
+        )
     elif isinstance(act, Decide) and act.upheld and subject and subject.first.ground == "title":
         claimant = subject.first.by
-        is_as_requested = same_owners(after, ((claimant, 1, 1),)) or (is_unchanged and subject.may_be_partial)
+        is_as_requested = are_same_owners(after, ((claimant, 1, 1),)) or (is_unchanged and subject.may_be_partial)
     elif event.verb not in {"register", "assign"}:
         return "" if is_unchanged else "one-owner.moved-by-other-act"
-    elif not is_whole(after):
+    elif not is_whole_title(after):
         return "one-owner.shares"
     elif isinstance(act, Register):
         if before:
             return "one-owner.second-title"
         is_as_requested = all(party == act.owner for party, _, _ in after)
     elif isinstance(act, Assign) and min(act.share_numerator, act.share_denominator) > 0:
-        expected_owners = after_sale(before, act)
+        expected_owners = find_owners_after_sale(before, act)
         if expected_owners is None:
             return "one-owner.not-the-owner"
         # Some goods or offices may be split off as a separate right, which leaves this title unchanged.
-        is_as_requested = same_owners(after, expected_owners) or (is_unchanged and bool(act.part_of or act.territory))
+        is_as_requested = are_same_owners(after, expected_owners) or (
+            is_unchanged and bool(act.part_of or act.territory)
+        )
     else:
         is_as_requested = False
     return "" if is_as_requested else "one-owner.not-as-asked"

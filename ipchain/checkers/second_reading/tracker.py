@@ -15,24 +15,24 @@ from typing import ClassVar, Final
 
 from msgspec.structs import replace
 
-from ipchain.checkers.entries import POSITION_SHIFT, action_in
-from ipchain.checkers.first_shown import FirstShown
+from ipchain.checkers.entries import POSITION_SHIFT, read_action
+from ipchain.checkers.first_shown import FirstReports
 from ipchain.checkers.second_reading import arrivals, designations, effects, proceedings, refusals
 from ipchain.checkers.second_reading.accepted_entries import apply_accepted_entry
-from ipchain.checkers.second_reading.legal_days import NEVER, add_term, stated_receipt
-from ipchain.checkers.second_reading.record import FALLEN, LIVE, UNSEEN, Book, EntryContext
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_stated_receipt_day
+from ipchain.checkers.second_reading.record import FALLEN_STATES, LIVE_STATES, UNSEEN, EntryContext, RecordBook
 from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.new_day import NEW_DAY
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
-from ipchain.rights.calendar import latest_day
-from ipchain.rights.law import law_in
+from ipchain.rights.calendar import compute_latest_legal_date
+from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_profile import Kind, LegalProfile, Term
 from ipchain.trace import BlockCommitted, DecisionEnacted, EntryExecuted, Event
 
@@ -46,7 +46,7 @@ _MAX_UNCERTAIN_OFFICES: Final = 4
 """An entry gets no variants if it is unknown at more offices than this whether the right is live."""
 
 
-class Reader:
+class TrackedGuarantee:
     """The base class of a guarantee that judges ledger entries with the help of a tracker.
 
     `left` maps each right that the guarantee could not test to its gap.
@@ -102,7 +102,7 @@ class Reader:
             tally.missed = self._first_missed
 
 
-def share_tracker(guarantees: Iterable[Reader]) -> None:
+def share_tracker(guarantees: Iterable[TrackedGuarantee]) -> None:
     """Make the new guarantees of one ledger share a tracker. The one that watches the most event types feeds it."""
     active_guarantees = [guarantee for guarantee in guarantees if guarantee.watches]
     if not active_guarantees:
@@ -120,8 +120,8 @@ class Tracker:
     """Keeps a record of every right on one ledger, and passes each entry to the guarantees.
 
     It tracks the contents of the `named` rights, and of the rights that are split off them. `start`, if given, is the
-    legal date that bounds the dates of entries (`scenario.times.latest_start`). `law_changes` is the height of the
-    first change of law, if there was one.
+    legal date that bounds the dates of entries (`scenario.times.find_latest_start_date`). `law_changes` is the height
+    of the first change of law, if there was one.
     """
 
     def __init__(
@@ -132,26 +132,26 @@ class Tracker:
         courts: Mapping[OfficeId, OfficeId] | None = None,
         named: Iterable[str] = (),
     ) -> None:
-        self.book = Book(profiles or {}, courts or {}, abroad or {})
+        self.book = RecordBook(profiles or {}, courts or {}, abroad or {})
         self.named = frozenset(named)
         self.law_changes: Height | None = None
         self._start = start
         self._latest_allowed_day = NEVER
         self._executed_height = -1
-        self._guarantees: list[Reader] = []
-        self._comparing_guarantees: list[Reader] = []
+        self._guarantees: list[TrackedGuarantee] = []
+        self._comparing_guarantees: list[TrackedGuarantee] = []
         self._needs_periods = False
-        self._first_executions: FirstShown[EntryExecuted] = FirstShown()
+        self._first_executions: FirstReports[EntryExecuted] = FirstReports()
         self._arrivals = arrivals.Arrivals()
 
-    def add(self, guarantee: Reader) -> None:
+    def add(self, guarantee: TrackedGuarantee) -> None:
         """Subscribe a guarantee to the entries."""
         self._guarantees.append(guarantee)
         if guarantee.compares_offices:
             self._comparing_guarantees.append(guarantee)
         self._needs_periods |= guarantee.needs_periods
 
-    def has_other_law(self, height: Height) -> bool:
+    def has_law_changed(self, height: Height) -> bool:
         """Return whether the law was changed at or before this height."""
         return self.law_changes is not None and height >= self.law_changes
 
@@ -177,11 +177,11 @@ class Tracker:
                     guarantee.compare(now, event, first_execution)
         elif type(event) is BlockCommitted:
             if self._start is not None and event.height > self._executed_height:
-                self._latest_allowed_day = latest_day(self._start, event.ledger_time)
+                self._latest_allowed_day = compute_latest_legal_date(self._start, event.ledger_time)
         elif type(event) is DecisionEnacted:
             for guarantee in self._guarantees:
                 guarantee.enacted(event)
-            edition = law_in(event.concerns) if event.kind == "upgrade" else None
+            edition = parse_law_version(event.concerns) if event.kind == "upgrade" else None
             if edition:
                 self.law_changes = self.law_changes or event.height
                 if not event.obstacle:
@@ -204,7 +204,7 @@ class Tracker:
             self._update_record(case)
         for guarantee in self._guarantees:
             guarantee.after(now, case)
-        book.put_away(case.record, case.office)
+        book.compact_record(case.record, case.office)
 
     # ---- preparing an entry for the guarantees ---------------------------------------------------
 
@@ -214,14 +214,14 @@ class Tracker:
         event = case.event
         case.day = book.today
         try:
-            transaction = transaction_of(event.body)
+            transaction = decode_transaction(event.body)
         except EncodingError:
             return
         with suppress(EncodingError):
-            case.act = action_in(transaction)
+            case.act = read_action(transaction)
 
         signed_on = transaction.legal_date
-        received_on = None if case.act is None else stated_receipt(transaction.payload)
+        received_on = None if case.act is None else find_stated_receipt_day(transaction.payload)
         has_impossible_date = event.reason == "date-impossible" and (received_on is None or not 1 <= signed_on < NEVER)
         is_date_ignored = has_impossible_date or event.outcome == "repeated" or event.reason in _FORMAL_REFUSALS
         if not is_date_ignored:
@@ -256,7 +256,7 @@ class Tracker:
         book = self.book
         event = case.event
         record = case.record
-        has_law_changed = self.has_other_law(event.height)
+        has_law_changed = self.has_law_changed(event.height)
         if has_law_changed and record.has_parts:
             record.leave("law-changed")
 
@@ -264,7 +264,7 @@ class Tracker:
             book.has_links = True
             if not record.contents_gap or record.name in self.named:
                 record.leave("link", periods=False)
-            arrivals.note(case, self._arrivals.follow(event) or arrivals.Arrival())
+            arrivals.apply_arrival(case, self._arrivals.follow(event) or arrivals.Arrival())
         if record.abroad and case.office in record.abroad.withdrawn and not case.state:
             record.abroad.withdrawn.remove(case.office)
             record.shown.pop(case.office, None)
@@ -275,9 +275,9 @@ class Tracker:
         if record.has_parts:
             designations.accept_tacitly(record, book)
             if isinstance(act, acts.Extend):
-                case.act = act = designations.as_meant(act, case)
+                case.act = act = designations.resolve_route(act, case)
         if isinstance(act, acts.Oppose | acts.Challenge | acts.Decide):
-            proceedings.read(case)
+            proceedings.prepare_proceedings(case)
 
         if act is not None and self.named and refusals.has_rule(act) and not has_law_changed:
             if isinstance(act, acts.Register):
@@ -295,7 +295,7 @@ class Tracker:
 
         if earlier_right := self.book.known(earlier_name):
             designations.accept_tacitly(earlier_right, self.book)
-        return [replace(case, record=effects.filed(act, case), office=case.event.signer, state="")]
+        return [replace(case, record=effects.build_filed_record(act, case), office=case.event.signer, state="")]
 
     # ---- applying an entry -----------------------------------------------------------------------
 
@@ -319,7 +319,7 @@ class Tracker:
         record.shown[case.office] = event.status_after
         if record.abroad:
             record.abroad.unheard.discard(case.office)
-        if case.state != event.status_after and event.status_after in FALLEN:
+        if case.state != event.status_after and event.status_after in FALLEN_STATES:
             record.fell_by_entry |= {case.office}
 
     def _import_rights(self, act: acts.Import, case: EntryContext) -> None:
@@ -337,29 +337,29 @@ class Tracker:
             record.shown[case.office] = holding.state
 
             is_named = record.name in self.named
-            if is_named and self.has_other_law(case.event.height):
+            if is_named and self.has_law_changed(case.event.height):
                 record.leave("law-changed")
             elif is_named and particulars.basic_mark:
                 record.leave("imported-designation", periods=False)
 
             if is_named and record.contents_gap in {"", UNSEEN}:
-                effects.imported(holding, particulars, case)
+                effects.apply_import(holding, particulars, case)
             elif self.named:
                 book.note_mark(holding.right, holding.words)
             if record is not case.record:
-                book.put_away(record, case.office)
+                book.compact_record(record, case.office)
 
     def _open_record(self, act: acts.Register, case: EntryContext) -> None:
         """Open the record of a new filing, in as much detail as the guarantees need."""
         book = self.book
-        has_law_changed = self.has_other_law(case.event.height)
+        has_law_changed = self.has_law_changed(case.event.height)
         if case.variants:  # track its periods and its contents
             case.record = book.records[act.right] = case.variants[0].record
             case.record.periods_gap = ""
             case.record.contents_gap = ""
         elif self._needs_periods and act.kind in _KINDS and not has_law_changed:  # track only its periods
             contents_gap = case.record.contents_gap
-            case.record = book.records[act.right] = effects.filed(act, case)
+            case.record = book.records[act.right] = effects.build_filed_record(act, case)
             case.record.periods_gap = ""
             case.record.contents_gap = contents_gap
 
@@ -384,10 +384,10 @@ class Tracker:
         may_divide = isinstance(act, acts.Assign) and bool(act.part_of or act.territory)
         is_effect_unknown = not case.variants or (may_divide and len(case.variants) > 1)
         if is_effect_unknown and not record.contents_gap:
-            record.leave(gap_of(act, case) or "life-unknown", periods=False)
+            record.leave(explain_missing_variants(act, case) or "life-unknown", periods=False)
 
 
-def gap_of(act: acts.Action, case: EntryContext) -> str:
+def explain_missing_variants(act: acts.Action, case: EntryContext) -> str:
     """Return the gap that explains why an entry has no variants.
 
     It is empty if the entry can only be refused, because its right, kind or office does not exist.
@@ -425,7 +425,7 @@ def _build_variants(act: acts.Action, case: EntryContext) -> Iterator[EntryConte
         return
 
     liveness = {code: book.lives(record, code, case.day) for code in (*record.parts, *record.asked)}
-    liveness[office] = state in LIVE
+    liveness[office] = state in LIVE_STATES
     uncertain_offices = sorted(code for code, is_live in liveness.items() if is_live is None)
     if len(uncertain_offices) > _MAX_UNCERTAIN_OFFICES or not record.parts.keys() >= set(uncertain_offices):
         return

@@ -8,7 +8,7 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.metrics.yearly import Yearly
+from ipchain.metrics.yearly import YearlyUsage
 from ipchain.scenario.needs.model import Remedy
 
 FORMAT: Final = "ipchain.advice/1"
@@ -36,7 +36,7 @@ class Row(Struct, frozen=True, kw_only=True):
     results: tuple[Result, ...]
     remedies: Annotated[tuple[Remedy, ...], Meta(description="how a second chance changed its timers")] = ()
     settings: Annotated[dict[str, str], Meta(description="the timers that differ from the defaults; or the votes")] = {}
-    year: Annotated[dict[str, dict[str, Yearly]], Meta(description="what each office pays, by metric")] = {}
+    year: Annotated[dict[str, dict[str, YearlyUsage]], Meta(description="what each office pays, by metric")] = {}
     rule: Annotated[dict[str, str], Meta(description="the keys under 'governance', but for the votes")] = {}
     fewest_to_decide: Annotated[int, Meta(description="under a quota of the votes cast, if all others stay away")] = 0
 

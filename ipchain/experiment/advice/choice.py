@@ -15,15 +15,24 @@ from msgspec.structs import asdict, replace
 
 from ipchain.experiment.advice import replays
 from ipchain.experiment.advice.advice import FORMAT, Advice, Change, Close, Question, Result, Row, Value
-from ipchain.experiment.advice.decisions import Rules
-from ipchain.experiment.advice.judge import Judge, Outcome, Remedies, each, metered
+from ipchain.experiment.advice.decisions import VotingRules
+from ipchain.experiment.advice.judge import Judge, NeedOutcome, Remedies, build_busy_trial, evaluate_all
 from ipchain.governance.power import fewest_to_decide
-from ipchain.scenario.needs.model import Candidate, Needs, Trial, Wanted
-from ipchain.scenario.needs.rules import governance_keys
-from ipchain.scenario.needs.table import LEAST_ADOPTED, NEEDS, Budget, Counted, Need, Noticed, Tried, Voted
-from ipchain.scenario.needs.timers import timers
+from ipchain.scenario.needs.model import Candidate, Needs, NeedValue, Trial
+from ipchain.scenario.needs.rules import build_governance_keys
+from ipchain.scenario.needs.table import (
+    MIN_ADOPTED_SHARE,
+    NEEDS,
+    BudgetNeed,
+    Need,
+    NeedTrial,
+    PowerNeed,
+    VotingNeed,
+    WitnessNeed,
+)
+from ipchain.scenario.needs.timers import build_timer_keys
 
-CLOSE: Final = Fraction(5, 4)
+CLOSE_CALL_FACTOR: Final = Fraction(5, 4)
 """A metric within this factor of its bound is a close call."""
 
 _TRIALS_WITH_MORE_SEEDS: Final = 2
@@ -41,8 +50,8 @@ class Adviser:
 
     def __init__(self, judge: Judge) -> None:
         self._judge = judge
-        self._needs = judge.file.but("adopted", judge.file.wanted.get("adopted", LEAST_ADOPTED))
-        self._rules = Rules(judge.file)
+        self._needs = judge.file.with_need("adopted", judge.file.wanted.get("adopted", MIN_ADOPTED_SHARE))
+        self._rules = VotingRules(judge.file)
         self._replays: dict[str, str] = {}
 
     def advice(self, runs: int) -> Advice:
@@ -51,8 +60,8 @@ class Adviser:
         chosen = self._chosen
         choice = chosen.name if chosen else ""
 
-        register_needs = [name for name in NEEDS if not isinstance(NEEDS[name], Counted | Voted)]
-        changes = each(partial(self.changes_of_register, chosen), register_needs)
+        register_needs = [name for name in NEEDS if not isinstance(NEEDS[name], PowerNeed | VotingNeed)]
+        changes = evaluate_all(partial(self.find_register_changes, chosen), register_needs)
         conflict = _find_conflict(needs, register_needs, self._choose_name) if chosen is None else ()
         rows = tuple(map(self._build_candidate_row, needs.candidates))
         close_calls = (*_find_close_calls(rows, choice), *self._find_close_prices(rows))
@@ -61,7 +70,9 @@ class Adviser:
         decisions = self.decisions()
         if chosen and decisions.choice:
             remedies = self._judge.remedies(needs, chosen)
-            self._replays[replays.CHOICE] = replays.choice(needs, chosen, remedies, decisions.choice)
+            self._replays[replays.CHOICE_FILE] = replays.build_chosen_scenario(
+                needs, chosen, remedies, decisions.choice
+            )
 
         return Advice(
             schema=FORMAT,
@@ -80,7 +91,7 @@ class Adviser:
             replays=self._replays,
             voters={key: float(value) for key, value in asdict(needs.voters).items()},
             central=needs.central or "",
-            validators=needs.ordering() if needs.validators else (),
+            validators=needs.list_validators() if needs.validators else (),
             bandwidth_bps=needs.bandwidth_bps,
         )
 
@@ -92,7 +103,7 @@ class Adviser:
         needs = self._needs
         judge = self._judge
         while True:
-            each(self._judge_candidate, needs.candidates)
+            evaluate_all(self._judge_candidate, needs.candidates)
             chosen = self._choose_candidate(needs)
             if chosen is None:
                 return None
@@ -110,10 +121,10 @@ class Adviser:
         """Find the trials whose time to finality comes closest to its bound."""
         needs = self._needs
         remedies = self._judge.remedies(needs, candidate)
-        outcomes: list[Outcome] = []
+        outcomes: list[NeedOutcome] = []
         for name in needs.wanted:
             need = NEEDS[name]
-            if isinstance(need, Tried):
+            if isinstance(need, NeedTrial):
                 need_outcomes = self._judge.outcomes(needs, candidate, remedies, need)
                 outcomes += (outcome for outcome in need_outcomes if outcome.trial)
 
@@ -142,9 +153,9 @@ class Adviser:
         """Compute the bytes that a year's filings cost the smallest office that does not lead, under default timers."""
         needs = self._needs
         payer = needs.smallest
-        is_payer_leading = bool(metered(needs, candidate, frozenset()).leader)
+        is_payer_leading = bool(build_busy_trial(needs, candidate, frozenset()).leader)
         if is_payer_leading:
-            validators = needs.ordering(needs.part_of(candidate.whole, payer))
+            validators = needs.list_validators(needs.part_of(candidate.whole, payer))
             payer = next((office for office in reversed(validators) if office != payer), payer)
 
         costs = self._judge.year(needs, candidate, frozenset())[payer]
@@ -161,7 +172,7 @@ class Adviser:
             if _is_near_bound(result):
                 yield Close(rival.name, result)
 
-    def _judge_candidate(self, candidate: Candidate) -> tuple[Remedies, dict[str, Outcome]]:
+    def _judge_candidate(self, candidate: Candidate) -> tuple[Remedies, dict[str, NeedOutcome]]:
         """Find a candidate's remedies, and its outcome with them for each stated need and both budgets."""
         needs = self._needs
         self._compute_price(candidate)  # only to request its runs
@@ -169,9 +180,9 @@ class Adviser:
         reported_needs = [
             need
             for need in NEEDS.values()
-            if isinstance(need, Budget) or (isinstance(need, Tried) and need.name in needs.wanted)
+            if isinstance(need, BudgetNeed) or (isinstance(need, NeedTrial) and need.name in needs.wanted)
         ]
-        outcomes = each(partial(self._judge.outcome, needs, candidate, remedies), reported_needs)
+        outcomes = evaluate_all(partial(self._judge.outcome, needs, candidate, remedies), reported_needs)
         return remedies, {need.name: outcome for need, outcome in zip(reported_needs, outcomes, strict=True)}
 
     def _build_candidate_row(self, candidate: Candidate) -> Row:
@@ -180,17 +191,17 @@ class Adviser:
         remedies, outcomes = self._judge_candidate(candidate)
         results = []
         for name, outcome in outcomes.items():
-            path = replays.path_of(candidate.name, name) if outcome.reason else ""
+            path = replays.format_replay_path(candidate.name, name) if outcome.reason else ""
             if path and outcome.trial:
-                self._replays[path] = replays.of_trial(needs, candidate, name, outcome)
+                self._replays[path] = replays.build_trial_replay(needs, candidate, name, outcome)
             elif path:
-                self._replays[path] = replays.of_budget(self._judge, candidate, remedies, name)
+                self._replays[path] = replays.build_budget_replay(self._judge, candidate, remedies, name)
             results.append(
                 Result(need=name, reason=outcome.reason, value=outcome.value, bound=outcome.bound, replay=path)
             )
 
-        default_timers = timers(candidate.model, frozenset())
-        tuned_timers = timers(candidate.model, remedies, len(needs.filings))
+        default_timers = build_timer_keys(candidate.model, frozenset())
+        tuned_timers = build_timer_keys(candidate.model, remedies, len(needs.filings))
         yearly_costs = self._judge.year(needs, candidate, remedies)
         return Row(
             name=candidate.name,
@@ -203,7 +214,7 @@ class Adviser:
             year={str(office): costs for office, costs in yearly_costs.items()},
         )
 
-    def changes_of_register(self, chosen: Candidate | None, name: str) -> tuple[Change, ...]:
+    def find_register_changes(self, chosen: Candidate | None, name: str) -> tuple[Change, ...]:
         """Find the values of the need `name` at which the choice changes; only the nearest if it is not stated."""
         needs = self._needs
         choice = chosen.name if chosen else ""
@@ -218,7 +229,7 @@ class Adviser:
             _find_changes(needs, name, harder, self._choose_name, choice, fits),
         )
         max_changes = None if name in needs.wanted else 1
-        easier_changes, harder_changes = each(lambda search: tuple(islice(search, max_changes)), searches)
+        easier_changes, harder_changes = evaluate_all(lambda search: tuple(islice(search, max_changes)), searches)
         return easier_changes + harder_changes
 
     # ---- the constitution ------------------------------------------------------------------------
@@ -230,7 +241,7 @@ class Adviser:
         reported_needs = [
             need
             for need in NEEDS.values()
-            if isinstance(need, Counted) or (isinstance(need, Voted) and need.name in needs.wanted)
+            if isinstance(need, PowerNeed) or (isinstance(need, VotingNeed) and need.name in needs.wanted)
         ]
         choice = rules.choose(needs)
         rows = tuple(self._build_rule_row(name, reported_needs) for name in rules.shown(choice))
@@ -245,9 +256,9 @@ class Adviser:
         close_calls = _find_close_calls(rows, choice)
         return Question(choice=choice, rows=rows, conflict=conflict, changes=tuple(changes), close=close_calls)
 
-    def _build_rule_row(self, name: str, reported_needs: Sequence[Counted | Voted]) -> Row:
+    def _build_rule_row(self, name: str, reported_needs: Sequence[PowerNeed | VotingNeed]) -> Row:
         electorate = self._rules.electorate(name)
-        keys = governance_keys(self._needs, name)
+        keys = build_governance_keys(self._needs, name)
         results = tuple(self._build_rule_result(name, need) for need in reported_needs)
         return Row(
             name=name,
@@ -258,7 +269,7 @@ class Adviser:
             fewest_to_decide=fewest_to_decide(electorate) if electorate.rule.quota_of == "cast" else 0,
         )
 
-    def _build_rule_result(self, name: str, need: Counted | Voted) -> Result:
+    def _build_rule_result(self, name: str, need: PowerNeed | VotingNeed) -> Result:
         """Build a voting rule's result for one need, and store a replay if the rule misses it."""
         needs = self._needs
         rules = self._rules
@@ -271,26 +282,26 @@ class Adviser:
         if not rules.misses(needs, name, need.name):
             return Result(need=need.name, value=to_number(value), bound=bound)
 
-        path = replays.path_of(name, need.name)
+        path = replays.format_replay_path(name, need.name)
         if need.name == "adopted":
-            ballots = rules.motions.failing(rules.electorate(name))
-            self._replays[path] = replays.of_failing_motion(needs, name, ballots, value)
+            ballots = rules.motions.find_failing_ballots(rules.electorate(name))
+            self._replays[path] = replays.build_failing_motion_replay(needs, name, ballots, value)
         else:
-            self._replays[path] = replays.of_constitution(needs, name, need)
+            self._replays[path] = replays.build_constitution_replay(needs, name, need)
         return Result(need=need.name, reason="misses", value=to_number(value), bound=bound, replay=path)
 
 
-def _list_alternative_values(needs: Needs, need: Need) -> tuple[list[Wanted], list[Wanted]]:
+def _list_alternative_values(needs: Needs, need: Need) -> tuple[list[NeedValue], list[NeedValue]]:
     """List the easier and the harder values of a need, each with the nearest first.
 
     Counts vary in steps of one, and amounts up to a factor of four. Any other need can only be dropped.
     """
     current = needs.wanted.get(need.name, 0)
-    if isinstance(current, tuple) or need.unit in {"offices", "switch"} or isinstance(need, Noticed):
+    if isinstance(current, tuple) or need.unit in {"offices", "switch"} or isinstance(need, WitnessNeed):
         return ([0], []) if current else ([], [])
 
-    lower: list[Wanted]
-    higher: list[Wanted]
+    lower: list[NeedValue]
+    higher: list[NeedValue]
     if need.unit == "count":
         lower = [*range(int(current) - 1, -1, -1)]
         higher = [*range(int(current) + 1, len(needs.members) + 1)]
@@ -301,8 +312,8 @@ def _list_alternative_values(needs: Needs, need: Need) -> tuple[list[Wanted], li
         lower = [value for value in reversed(valid_values) if value < current]
         higher = [value for value in valid_values if value > current]
 
-    def keep_consistent(values: list[Wanted]) -> list[Wanted]:
-        return [value for value in values if not value or _is_consistent(needs.but(need.name, value))]
+    def keep_consistent(values: list[NeedValue]) -> list[NeedValue]:
+        return [value for value in values if not value or _is_consistent(needs.with_need(need.name, value))]
 
     if need.harder == "greater":
         return keep_consistent(lower), keep_consistent(higher)
@@ -314,7 +325,7 @@ def _is_consistent(needs: Needs) -> bool:
 
 
 def _find_changes(
-    needs: Needs, name: str, values: Sequence[Wanted], choose: Choose, choice: str, fits: Fits | None = None
+    needs: Needs, name: str, values: Sequence[NeedValue], choose: Choose, choice: str, fits: Fits | None = None
 ) -> Iterator[Change]:
     """Yield each value of the need `name` at which the choice changes.
 
@@ -322,8 +333,8 @@ def _find_changes(
     harder: it saves trying the other candidates at values beyond the change.
     """
 
-    def changes_choice(value: Wanted) -> bool:
-        varied_needs = needs.but(name, value)
+    def changes_choice(value: NeedValue) -> bool:
+        varied_needs = needs.with_need(name, value)
         if fits is not None and not fits(varied_needs, choice):
             return True
         return choose(varied_needs) != choice
@@ -333,7 +344,7 @@ def _find_changes(
         first_change = bisect_left(values, 1, key=changes_choice)
         if first_change == len(values):
             return
-        choice = choose(needs.but(name, values[first_change]))
+        choice = choose(needs.with_need(name, values[first_change]))
         yield Change(name, _to_json_value(values[first_change]), choice)
         values = values[first_change + 1 :]
 
@@ -343,7 +354,7 @@ def _find_conflict(needs: Needs, names: Sequence[str], choose: Choose) -> tuple[
     for name in reversed(names):
         if name not in needs.wanted:
             continue
-        fewer_needs = needs.but(name, 0)
+        fewer_needs = needs.with_need(name, 0)
         if not choose(fewer_needs):
             needs = fewer_needs
     return tuple(name for name in names if name in needs.wanted)
@@ -367,16 +378,16 @@ def _is_near_bound(result: Result) -> bool:
     if result.reason not in {"", "misses"}:
         return False
     need = NEEDS.get(result.need)
-    if isinstance(need, Counted) and need.unit == "count":
+    if isinstance(need, PowerNeed) and need.unit == "count":
         return False
     if not result.value or not result.bound:
         return False
-    return 1 / CLOSE <= result.value / result.bound <= CLOSE
+    return 1 / CLOSE_CALL_FACTOR <= result.value / result.bound <= CLOSE_CALL_FACTOR
 
 
 def _format_setting(value: str | Iterable[str]) -> str:
     return value if isinstance(value, str) else f"[{', '.join(value)}]"
 
 
-def _to_json_value(value: Wanted) -> Value:
+def _to_json_value(value: NeedValue) -> Value:
     return float(value) if isinstance(value, Fraction) else value

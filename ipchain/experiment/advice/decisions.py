@@ -11,21 +11,28 @@ from functools import cache
 from itertools import chain, islice
 from typing import Final
 
-from ipchain.experiment.advice.motions import Motions
-from ipchain.governance.constitution import electorate_of
+from ipchain.experiment.advice.motions import MotionStatistics
+from ipchain.governance.constitution import build_electorate
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.game import Game, blocking_game, game_of
-from ipchain.governance.power import lightest_winning, power_of
+from ipchain.governance.game import Game, build_blocking_game, build_voting_game
+from ipchain.governance.power import compute_power, find_lightest_winning_size
 from ipchain.scenario.needs.model import Needs
-from ipchain.scenario.needs.rules import LEAD, OWN, USUAL, Voting, constitution_of, families
-from ipchain.scenario.needs.table import NEEDS, Counted, Voted
+from ipchain.scenario.needs.rules import (
+    LEAD_OFFICE_RULE,
+    OWN_RULE,
+    USUAL_RULES,
+    VotingRule,
+    build_constitution,
+    generate_rule_families,
+)
+from ipchain.scenario.needs.table import NEEDS, PowerNeed, VotingNeed
 
 _SIMPLEST_QUOTAS: Final = 4
 """How many of a family's simplest eligible quotas are tested on random motions, besides its lowest and highest."""
 
 
-class Rules:
+class VotingRules:
     """Evaluates the voting rules for one needs file. Rules and needs are identified by name.
 
     The `needs` passed to a method may differ from those of the file. `figure` returns a rule's metric for one need.
@@ -33,30 +40,36 @@ class Rules:
 
     def __init__(self, stated_needs: Needs) -> None:
         self._stated_needs = stated_needs
-        self.motions: Final = Motions(stated_needs)
+        self.motions: Final = MotionStatistics(stated_needs)
         self.electorate: Final = cache(self._build_electorate)
         self.figure: Final = cache(self._compute_metric)
         self._cached_power_metric = cache(self._compute_power_metric)
-        self._families = list(families(stated_needs))
+        self._families = list(generate_rule_families(stated_needs))
 
     def shown(self, choice: str) -> list[str]:
         """List the rules that the advice sheet shows. A rule that the consortium already has appears as its own."""
         stated_needs = self._stated_needs
-        own_rule = [OWN] if stated_needs.rule else []
-        names = (name for name in dict.fromkeys((*USUAL, choice, "unanimity", LEAD)) if name not in {"", OWN})
-        other_rules = [name for name in names if constitution_of(stated_needs, name) != stated_needs.rule]
+        own_rule = [OWN_RULE] if stated_needs.rule else []
+        names = (
+            name
+            for name in dict.fromkeys((*USUAL_RULES, choice, "unanimity", LEAD_OFFICE_RULE))
+            if name not in {"", OWN_RULE}
+        )
+        other_rules = [name for name in names if build_constitution(stated_needs, name) != stated_needs.rule]
         return [*own_rule, *other_rules]
 
     def choose(self, needs: Needs) -> str:
         """Return the name of the first rule that fits; empty if none does."""
-        own_rule = [OWN] if needs.rule else []
+        own_rule = [OWN_RULE] if needs.rule else []
         family_rules = (name for family in self._families for name in self._find_promising_rules(needs, family))
-        names = chain(own_rule, USUAL, family_rules, (LEAD,))
+        names = chain(own_rule, USUAL_RULES, family_rules, (LEAD_OFFICE_RULE,))
         return next((name for name in names if self.fits(needs, name)), "")
 
     def fits(self, needs: Needs, name: str) -> bool:
         """Return whether the rule meets every need."""
-        return not any(self.misses(needs, name, need) for need in NEEDS if isinstance(NEEDS[need], Counted | Voted))
+        return not any(
+            self.misses(needs, name, need) for need in NEEDS if isinstance(NEEDS[need], PowerNeed | VotingNeed)
+        )
 
     def misses(self, needs: Needs, name: str, need: str) -> bool:
         """Return whether the need is stated, and the rule's metric violates it or cannot be computed."""
@@ -68,14 +81,14 @@ class Rules:
             return True
         return value < bound if NEEDS[need].harder == "greater" else value > bound
 
-    def _find_promising_rules(self, needs: Needs, family: Sequence[Voting]) -> Iterator[str]:
+    def _find_promising_rules(self, needs: Needs, family: Sequence[VotingRule]) -> Iterator[str]:
         """Yield the rules of a family that are worth testing. The family is sorted by rising quota.
 
         With a higher quota, fewer offices can block, a majority represents more filings, and fewer motions are adopted,
         so bisection applies to these needs. Voting power is not monotonic in the quota.
         """
 
-        def misses(voting: Voting, need: str) -> bool:
+        def misses(voting: VotingRule, need: str) -> bool:
             return self.misses(needs, voting.name, need)
 
         if family[0].is_of_cast and misses(family[0], "lapsed"):  # a quota of the votes cast makes no motion lapse
@@ -92,12 +105,12 @@ class Rules:
             yield from islice((voting.name for voting in votings if not misses(voting, "least_power")), count)
 
     def _build_electorate(self, name: str) -> Electorate:
-        return electorate_of(constitution_of(self._stated_needs, name), "upgrade")
+        return build_electorate(build_constitution(self._stated_needs, name), "upgrade")
 
     def _compute_metric(self, name: str, need: str) -> Fraction | None:
         """Compute a rule's metric for one need; None if there are too many coalitions to count."""
-        if isinstance(NEEDS[need], Counted):
-            build_game = blocking_game if need == "fewest_to_block" else game_of
+        if isinstance(NEEDS[need], PowerNeed):
+            build_game = build_blocking_game if need == "fewest_to_block" else build_voting_game
             return self._cached_power_metric(build_game(self.electorate(name)), need)
         value: Fraction = getattr(self.motions, need)(self.electorate(name))
         return value
@@ -106,9 +119,9 @@ class Rules:
         filings = {office: self._stated_needs.filings[office] for office in game.players}
         try:
             if need == "least_power":
-                return min(member.shapley_shubik for member in power_of(game).members)
+                return min(member.shapley_shubik for member in compute_power(game).members)
             if need == "filings_behind":
-                return Fraction(lightest_winning(game, filings), sum(filings.values()) or 1)
+                return Fraction(find_lightest_winning_size(game, filings), sum(filings.values()) or 1)
         except GameTooLarge:
             return None
         return Fraction(game.fewest_to_block)

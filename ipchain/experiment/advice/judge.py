@@ -16,25 +16,25 @@ from msgspec.structs import replace
 
 from ipchain.experiment.advice.advice import Reason
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.metrics.yearly import Yearly, year_of
+from ipchain.metrics.yearly import YearlyUsage, extrapolate_year
 from ipchain.names import SECOND, YEAR, Micros, OfficeId
 from ipchain.scenario.needs.model import Candidate, Needs, Remedy, Trial
-from ipchain.scenario.needs.table import NEEDS, Budget, Noticed, Tried
-from ipchain.scenario.needs.timers import timers
+from ipchain.scenario.needs.table import NEEDS, BudgetNeed, NeedTrial, WitnessNeed
+from ipchain.scenario.needs.timers import build_timer_keys
 from ipchain.scenario.needs.trials import (
     IN_TIME,
     LONGEST_WAIT_US,
     PROMISED,
     SAFETY,
     STEADY,
-    entries_in_filing,
-    filing_us,
-    patiences,
+    compute_filing_period_us,
+    count_entries_per_filing,
+    list_wait_limits,
 )
-from ipchain.scenario.sections.metric_words import PER_YEAR
+from ipchain.scenario.sections.metric_words import YEARLY_METRIC_NAMES
 
-Given = TypeVar("Given")
-Made = TypeVar("Made")
+Input = TypeVar("Input")
+Output = TypeVar("Output")
 Remedies = frozenset[Remedy]
 
 
@@ -42,7 +42,7 @@ class Unplayed(Exception):
     """The result depends on a run that has not been performed yet."""
 
 
-def each(evaluate: Callable[[Given], Made], inputs: Iterable[Given]) -> list[Made]:
+def evaluate_all(evaluate: Callable[[Input], Output], inputs: Iterable[Input]) -> list[Output]:
     """Evaluate every input. Raise `Unplayed` only after the last, so that all missing runs are requested together."""
     results = []
     is_complete = True
@@ -56,7 +56,7 @@ def each(evaluate: Callable[[Given], Made], inputs: Iterable[Given]) -> list[Mad
     return results
 
 
-class Outcome(Struct, frozen=True):
+class NeedOutcome(Struct, frozen=True):
     """The result for one need: the worst `value`, with its trial and seed. `bound` is None if there is no limit."""
 
     reason: Reason = ""
@@ -80,12 +80,12 @@ class Judge:
         self.wanted: Final[dict[tuple[Trial, int], None]] = {}
         self.seeds: Final[dict[Trial, int]] = {}
         self._runs = runs
-        self._yearly_costs: dict[Trial, dict[OfficeId, dict[str, Yearly]]] = {}
-        self._run_outcomes: dict[tuple[Trial, int], Outcome] = {}
+        self._yearly_costs: dict[Trial, dict[OfficeId, dict[str, YearlyUsage]]] = {}
+        self._run_outcomes: dict[tuple[Trial, int], NeedOutcome] = {}
 
     def fits(self, needs: Needs, candidate: Candidate) -> bool:
         """Return whether some tuning of the candidate meets all needs. No run is requested once that is decided."""
-        tried_needs = (need for need in _list_stated_needs(needs) if isinstance(need, Tried))
+        tried_needs = (need for need in _list_stated_needs(needs) if isinstance(need, NeedTrial))
         if not all(need.is_promised(needs, candidate) for need in tried_needs):
             return False
 
@@ -112,30 +112,34 @@ class Judge:
                 return remedies
             remedies = extended_remedies
 
-    def outcome(self, needs: Needs, candidate: Candidate, remedies: Remedies, need: Tried | Budget) -> Outcome:
+    def outcome(
+        self, needs: Needs, candidate: Candidate, remedies: Remedies, need: NeedTrial | BudgetNeed
+    ) -> NeedOutcome:
         """Judge one need. Return the outcome of the first trial that misses it, or else that of the slowest."""
-        if isinstance(need, Budget):
+        if isinstance(need, BudgetNeed):
             total = self.year(needs, candidate, remedies)[needs.smallest][need.name].total
             bound = needs.count(need.name) or None
-            return Outcome("misses" if bound and total > bound else "", total, bound)
+            return NeedOutcome("misses" if bound and total > bound else "", total, bound)
 
-        worst = Outcome()
+        worst = NeedOutcome()
         for outcome in self.outcomes(needs, candidate, remedies, need):
             if outcome.reason:
                 return outcome
             worst = max(outcome, worst, key=lambda trial_outcome: (trial_outcome.is_beyond, trial_outcome.value or 0))
         return worst if need.is_promised(needs, candidate) else replace(worst, reason="no-promise")
 
-    def outcomes(self, needs: Needs, candidate: Candidate, remedies: Remedies, need: Tried) -> Iterator[Outcome]:
+    def outcomes(
+        self, needs: Needs, candidate: Candidate, remedies: Remedies, need: NeedTrial
+    ) -> Iterator[NeedOutcome]:
         """Yield the outcome of the worst run of each trial of a need.
 
         A trial is repeated with a longer timeout only if theory guarantees the need for this candidate.
         """
-        if isinstance(need, Noticed):
+        if isinstance(need, WitnessNeed):
             runs = {trial: self._require_run((trial, self.file.seed)) for trial in need.trials(needs, candidate)}
             for trial, run in runs.items():
                 if any(finding.word != "holds" for finding in run.findings):
-                    yield Outcome("unnoticed", trial=trial, seed=self.file.seed)
+                    yield NeedOutcome("unnoticed", trial=trial, seed=self.file.seed)
             return
 
         allowed_us = needs.count(need.allowed)
@@ -143,7 +147,7 @@ class Judge:
         max_wait_us = min(allowed_us or LONGEST_WAIT_US, LONGEST_WAIT_US)
         for untuned_trial in need.trials(needs, candidate):
             trial = replace(untuned_trial, remedies=remedies)
-            timeout_us, *longer_timeouts_us = patiences(self.file, trial)
+            timeout_us, *longer_timeouts_us = list_wait_limits(self.file, trial)
             worst = self._find_worst_outcome(trial, timeout_us)
             while is_promised and timeout_us < min(worst.value or 0, max_wait_us):
                 timeout_us = longer_timeouts_us.pop(0)
@@ -155,23 +159,23 @@ class Judge:
                 reason = "misses" if is_promised else "stands-still"
             yield replace(worst, reason=reason, bound=allowed_us or None)
 
-    def year(self, needs: Needs, candidate: Candidate, remedies: Remedies) -> dict[OfficeId, dict[str, Yearly]]:
+    def year(self, needs: Needs, candidate: Candidate, remedies: Remedies) -> dict[OfficeId, dict[str, YearlyUsage]]:
         """Forecast each office's yearly costs, by metric, from an idle run and a busy run."""
-        busy_trial = metered(needs, candidate, remedies)
+        busy_trial = build_busy_trial(needs, candidate, remedies)
         if busy_trial in self._yearly_costs:
             return self._yearly_costs[busy_trial]
 
         seed = self.file.seed
-        idle_run, busy_run = each(self._require_run, [(idle(busy_trial), seed), (busy_trial, seed)])
-        costs: dict[OfficeId, dict[str, Yearly]] = {}
+        idle_run, busy_run = evaluate_all(self._require_run, [(build_idle_trial(busy_trial), seed), (busy_trial, seed)])
+        costs: dict[OfficeId, dict[str, YearlyUsage]] = {}
         for office in self.file.seated("", has_joiners=busy_trial.has_joiners):
             costs[office] = {
-                metric.removesuffix("_per_year"): year_of(
+                metric.removesuffix("_per_year"): extrapolate_year(
                     idle_run.figure(f"{metric}.{office}") or 0,
                     busy_run.figure(f"{metric}.{office}") or 0,
                     self.scale(busy_trial, office),
                 )
-                for metric in PER_YEAR.values()
+                for metric in YEARLY_METRIC_NAMES.values()
             }
         self._yearly_costs[busy_trial] = costs
         return costs
@@ -185,9 +189,11 @@ class Judge:
         entries_per_second = self._require_run((busy_trial, self.file.seed)).figure(f"throughput.{office}")
         if not entries_per_second:
             return Fraction(0)
-        return filings * entries_in_filing(self.file) / (entries_per_second * (YEAR // SECOND))
+        return filings * count_entries_per_filing(self.file) / (entries_per_second * (YEAR // SECOND))
 
-    def _find_missed_needs(self, needs: Needs, candidate: Candidate, remedies: Remedies) -> Iterator[Tried | Budget]:
+    def _find_missed_needs(
+        self, needs: Needs, candidate: Candidate, remedies: Remedies
+    ) -> Iterator[NeedTrial | BudgetNeed]:
         """Yield the needs that theory allows but a run misses.
 
         Needs that differ from the file's come first, because they are the most likely to be missed. Budgets come before
@@ -195,16 +201,16 @@ class Judge:
         """
         unchanged = {name for name, value in needs.wanted.items() if value == self.file.wanted.get(name)}
         for need in sorted(
-            _list_stated_needs(needs), key=lambda need: (need.name in unchanged, isinstance(need, Tried))
+            _list_stated_needs(needs), key=lambda need: (need.name in unchanged, isinstance(need, NeedTrial))
         ):
-            is_allowed = isinstance(need, Budget) or need.is_promised(needs, candidate)
+            is_allowed = isinstance(need, BudgetNeed) or need.is_promised(needs, candidate)
             if is_allowed and self.outcome(needs, candidate, remedies, need).reason:
                 yield need
 
-    def _find_worst_outcome(self, trial: Trial, timeout_us: Micros) -> Outcome:
+    def _find_worst_outcome(self, trial: Trial, timeout_us: Micros) -> NeedOutcome:
         """Find the worst outcome among the seeds of a trial: a fork, else any other failure, else the longest wait."""
         seeds = range(self.file.seed, self.file.seed + self.seeds.get(trial, 1))
-        outcomes = each(self._judge_run, [(replace(trial, patience_us=timeout_us), seed) for seed in seeds])
+        outcomes = evaluate_all(self._judge_run, [(replace(trial, patience_us=timeout_us), seed) for seed in seeds])
         return max(outcomes, key=lambda outcome: (outcome.reason == "splits", bool(outcome.reason), outcome.value or 0))
 
     def _require_run(self, trial_and_seed: tuple[Trial, int]) -> FinishedRun:
@@ -216,7 +222,7 @@ class Judge:
             raise Unplayed
         return run
 
-    def _judge_run(self, trial_and_seed: tuple[Trial, int]) -> Outcome:
+    def _judge_run(self, trial_and_seed: tuple[Trial, int]) -> NeedOutcome:
         """Find a run's longest time to finality and what failed in it, regardless of the wait that the needs allow."""
         if trial_and_seed in self._run_outcomes:
             return self._run_outcomes[trial_and_seed]
@@ -227,7 +233,7 @@ class Judge:
         failed_checks = {finding.id for finding in run.findings if finding.word == "does-not-hold"}
         violations = {check for check in failed_checks if not check.startswith((IN_TIME, PROMISED))}
         # The first filing, which is due at the start, has then waited for the whole trial.
-        is_stalled = wait_us is None or wait_us > trial.patience_us + filing_us(self.file, trial)
+        is_stalled = wait_us is None or wait_us > trial.patience_us + compute_filing_period_us(self.file, trial)
 
         reason: Reason = ""
         if violations & set(SAFETY):
@@ -237,36 +243,36 @@ class Judge:
         elif violations:
             reason = "unsteady"
 
-        outcome = Outcome(reason, int(wait_us or 0), trial=trial, seed=seed, is_beyond=PROMISED in failed_checks)
+        outcome = NeedOutcome(reason, int(wait_us or 0), trial=trial, seed=seed, is_beyond=PROMISED in failed_checks)
         self._run_outcomes[trial_and_seed] = outcome
         return outcome
 
 
-def metered(needs: Needs, candidate: Candidate, remedies: Remedies) -> Trial:
+def build_busy_trial(needs: Needs, candidate: Candidate, remedies: Remedies) -> Trial:
     """Build the trial that measures a candidate's costs under load.
 
     Any validator can become the leader, so the office to which the budgets apply leads if it can.
     """
-    may_lead = needs.smallest in needs.ordering(needs.part_of(candidate.whole, needs.smallest))
+    may_lead = needs.smallest in needs.list_validators(needs.part_of(candidate.whole, needs.smallest))
     leader = needs.smallest if may_lead and candidate.model != "hub" else ""
     has_joiners = "joining" in needs.wanted
     return Trial(candidate.model, candidate.whole, "busy", remedies - {"short"}, has_joiners=has_joiners, leader=leader)
 
 
-def idle(busy_trial: Trial) -> Trial:
+def build_idle_trial(busy_trial: Trial) -> Trial:
     """Build the counterpart of a busy trial that has no filings."""
     return replace(busy_trial, kind="idle", remedies=busy_trial.remedies - {"quick"})
 
 
-def _list_stated_needs(needs: Needs) -> list[Tried | Budget]:
-    return [need for name, need in NEEDS.items() if name in needs.wanted and isinstance(need, Tried | Budget)]
+def _list_stated_needs(needs: Needs) -> list[NeedTrial | BudgetNeed]:
+    return [need for name, need in NEEDS.items() if name in needs.wanted and isinstance(need, NeedTrial | BudgetNeed)]
 
 
-def _extend_remedies(candidate: Candidate, remedies: Remedies, missed_need: Tried | Budget) -> Remedies | None:
+def _extend_remedies(candidate: Candidate, remedies: Remedies, missed_need: NeedTrial | BudgetNeed) -> Remedies | None:
     """Add the missed need's remedies one by one, until a timer changes. Return None if none changes a timer."""
-    current_timers = timers(candidate.model, remedies)
+    current_timers = build_timer_keys(candidate.model, remedies)
     for count in range(1, len(missed_need.remedies) + 1):
         extended_remedies = remedies.union(missed_need.remedies[:count])
-        if timers(candidate.model, extended_remedies) != current_timers:
+        if build_timer_keys(candidate.model, extended_remedies) != current_timers:
             return extended_remedies
     return None

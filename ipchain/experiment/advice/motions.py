@@ -14,24 +14,24 @@ from math import comb, fsum
 from typing import Final
 
 from ipchain.governance.electorate import Electorate
-from ipchain.governance.tally import Ballots, Choice, certain_outcome, outcome_of
+from ipchain.governance.tally import Ballots, Choice, decide_outcome, find_certain_outcome
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.needs.trials import MOTIONS
-from ipchain.scenario.sections.voters import PREFIX
-from ipchain.scenario_driver.distributions import UNIT, exponential_at
+from ipchain.scenario.sections.voters import LOAD_MOTION_PREFIX
+from ipchain.scenario_driver.distributions import TABLE_UNIT, compute_exponential_quantile
 from ipchain.scenario_driver.voters import VoterContext, drawn_vote
 
 _ORDERS: Final = 1000
 """About how many random orders of the members are used where it matters which offices vote yes."""
 _NEGLIGIBLE_PROBABILITY: Final = 1e-7
 
-Cast = list[tuple[Micros, OfficeId, Choice]]
+TimedBallots = list[tuple[Micros, OfficeId, Choice]]
 """The ballots on one motion, in the order of their delays."""
 
 
-class Motions:
+class MotionStatistics:
     """The voting statistics for one needs file.
 
     `adopted`, `lapsed`, `losing` and `time_to_decide` are looked up by the name of the need that they measure.
@@ -49,7 +49,7 @@ class Motions:
         )
         return Fraction(round(share * 10_000), 10_000)
 
-    def failing(self, electorate: Electorate) -> Ballots:
+    def find_failing_ballots(self, electorate: Electorate) -> Ballots:
         """Find the most probable ballots with which a motion fails although a majority of members supports it."""
         failures = (
             (probability, ballots)
@@ -70,7 +70,7 @@ class Motions:
         ballots_lost = Counter[OfficeId]()
         for timed_ballots in self._random_motions:
             ballots = _keep_entitled(electorate, _to_ballots(timed_ballots))
-            losing_choice = "no" if outcome_of(electorate, ballots) == "adopted" else "yes"
+            losing_choice = "no" if decide_outcome(electorate, ballots) == "adopted" else "yes"
             ballots_cast.update(ballots.keys())
             ballots_lost.update(office for office, choice in ballots.items() if choice == losing_choice)
 
@@ -81,8 +81,8 @@ class Motions:
         """Compute the median time until no further ballot can change the result."""
         entitled = set(electorate.entitled)
 
-        def is_decided(timed_ballots: Cast) -> bool:
-            return bool(certain_outcome(electorate, _to_ballots(timed_ballots)))
+        def is_decided(timed_ballots: TimedBallots) -> bool:
+            return bool(find_certain_outcome(electorate, _to_ballots(timed_ballots)))
 
         times_us = []
         for all_ballots in self._random_motions:
@@ -97,7 +97,7 @@ class Motions:
         return Fraction(sorted(times_us)[(MOTIONS - 1) // 2])
 
     @cached_property
-    def _random_motions(self) -> list[Cast]:
+    def _random_motions(self) -> list[TimedBallots]:
         """The ballots on the same motions as in a simulated scenario with these voters and this seed."""
         return [sorted(self._draw_ballots(number)) for number in range(1, MOTIONS + 1)]
 
@@ -117,7 +117,7 @@ class Motions:
                 bloc="",
                 line="",
                 cohesion=Fraction(0),
-                random=RandomStream(self._needs.seed, f"voter:{PREFIX}{motion_number}:{office}"),
+                random=RandomStream(self._needs.seed, f"voter:{LOAD_MOTION_PREFIX}{motion_number}:{office}"),
             )
             vote = drawn_vote(context)
             if vote and vote.delay_us < voters.open_for_us:
@@ -141,9 +141,11 @@ class Motions:
 
         # The probability that k of n members vote within the voting period, as `turnout[n][k]`.
         timely_draws = bisect_left(
-            range(UNIT), voters.open_for_us, key=lambda draw: voters.delay_us * exponential_at(draw) // UNIT
+            range(TABLE_UNIT),
+            voters.open_for_us,
+            key=lambda draw: voters.delay_us * compute_exponential_quantile(draw) // TABLE_UNIT,
         )
-        turnout = _tabulate_binomials(member_count, voters.turnout * Fraction(timely_draws, UNIT))
+        turnout = _tabulate_binomials(member_count, voters.turnout * Fraction(timely_draws, TABLE_UNIT))
 
         # The distribution of the number of supporters, given a majority. If that is impossible, assume a bare majority.
         support = _tabulate_binomials(member_count, voters.support)[member_count][majority:]
@@ -190,7 +192,7 @@ def _tabulate_binomials(max_trials: int, probability: Fraction) -> list[list[flo
     return [[comb(n, k) * successes[k] * failures[n - k] for k in range(n + 1)] for n in sizes]
 
 
-def _to_ballots(timed_ballots: Cast) -> Ballots:
+def _to_ballots(timed_ballots: TimedBallots) -> Ballots:
     return {office: choice for _, office, choice in timed_ballots}
 
 
@@ -200,4 +202,4 @@ def _keep_entitled(electorate: Electorate, ballots: Ballots) -> Ballots:
 
 def _decide(electorate: Electorate, ballots: Ballots) -> str:
     """Tally the ballots. Those of offices without a vote can distort only a quorum, so only then are they removed."""
-    return outcome_of(electorate, _keep_entitled(electorate, ballots) if electorate.rule.present else ballots)
+    return decide_outcome(electorate, _keep_entitled(electorate, ballots) if electorate.rule.present else ballots)

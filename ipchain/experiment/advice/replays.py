@@ -9,57 +9,57 @@ from fractions import Fraction
 from math import floor
 from typing import Final
 
-from ipchain.experiment.advice.judge import Judge, Outcome, Remedies, idle, metered
+from ipchain.experiment.advice.judge import Judge, NeedOutcome, Remedies, build_busy_trial, build_idle_trial
 from ipchain.governance.tally import Ballots
 from ipchain.names import MINUTE, SECOND, YEAR
 from ipchain.scenario.files import EXCLUSIONS, SUFFIX
-from ipchain.scenario.needs.model import Candidate, Keys, Needs, Trial
-from ipchain.scenario.needs.rules import MAJORITY, Voting, governance_keys, spelled_out
-from ipchain.scenario.needs.table import NEEDS, Counted, Voted, advice_sentence
+from ipchain.scenario.needs.model import Candidate, Needs, ScenarioKeys, Trial
+from ipchain.scenario.needs.rules import MAJORITY, VotingRule, build_governance_keys, parse_rule_name
+from ipchain.scenario.needs.table import NEEDS, PowerNeed, VotingNeed, advice_sentence
 from ipchain.scenario.needs.trials import (
     START_US,
     VOTE_US,
-    constitution_keys,
-    filings_of,
-    first_filing,
-    head_of,
-    keys_of,
-    ledgers_of,
-    metered_us,
-    network_of,
+    build_constitution_scenario,
+    build_filing_load,
+    build_first_filing,
+    build_header_keys,
+    build_ledger_keys,
+    build_network_keys,
+    build_trial_keys,
+    compute_metered_period_us,
 )
-from ipchain.scenario.reading.figures import format_duration, share_text
-from ipchain.scenario.yaml.writing import yaml_text
+from ipchain.scenario.reading.figures import format_duration, format_exact_share
+from ipchain.scenario.yaml.writing import format_yaml_document
 from ipchain.sentences.amounts import Amount
-from ipchain.sentences.catalogue import or_english
+from ipchain.sentences.catalogue import language_or_english
 from ipchain.sentences.sentence import Sentence
 
-CHOICE: Final = "choice.yaml"
+CHOICE_FILE: Final = "choice.yaml"
 
 
-def path_of(row: str, need: str) -> str:
+def format_replay_path(row: str, need: str) -> str:
     """Format the path of the replay in which a candidate misses a need, relative to the folder of the advice."""
     return f"{EXCLUSIONS}/{row}-{need.replace('_', '-')}{SUFFIX}"
 
 
 def is_replay(path: str) -> bool:
     """Return whether this is the path of a scenario file that advice writes."""
-    return path == CHOICE or bool(re.fullmatch(rf"{EXCLUSIONS}/[a-z0-9-]+{re.escape(SUFFIX)}", path))
+    return path == CHOICE_FILE or bool(re.fullmatch(rf"{EXCLUSIONS}/[a-z0-9-]+{re.escape(SUFFIX)}", path))
 
 
-def name_of(row: str) -> Sentence:
+def describe_candidate(row: str) -> Sentence:
     """Describe the candidate or voting rule with this name in words."""
-    if voting := spelled_out(row):
+    if voting := parse_rule_name(row):
         return _describe_voting(voting)
     if row.endswith("-witness"):
-        return advice_sentence("with-witness", name=name_of(row.removesuffix("-witness")))
+        return advice_sentence("with-witness", name=describe_candidate(row.removesuffix("-witness")))
     model = row.removesuffix("-linked")
     if model in {row, "hub"}:
         return advice_sentence(f"name-{row}")
     return advice_sentence("name-linked", model=advice_sentence(f"name-{model}"))
 
 
-def _describe_voting(voting: Voting) -> Sentence:
+def _describe_voting(voting: VotingRule) -> Sentence:
     quota = voting.quota
     if quota == MAJORITY:
         key = "quota-majority"
@@ -77,14 +77,14 @@ def _describe_voting(voting: Voting) -> Sentence:
     return rule
 
 
-def of_trial(needs: Needs, candidate: Candidate, need: str, outcome: Outcome) -> str:
+def build_trial_replay(needs: Needs, candidate: Candidate, need: str, outcome: NeedOutcome) -> str:
     """Build the replay of a failed trial, with the seed that produced the outcome."""
     assert outcome.trial is not None
     title = _describe_failure(needs, candidate.name, need)
-    return _format_scenario(needs, title, keys_of(needs, outcome.trial), outcome.seed)
+    return _format_scenario(needs, title, build_trial_keys(needs, outcome.trial), outcome.seed)
 
 
-def of_budget(judge: Judge, candidate: Candidate, remedies: Remedies, need: str) -> str:
+def build_budget_replay(judge: Judge, candidate: Candidate, remedies: Remedies, need: str) -> str:
     """Build the replay of an exceeded budget.
 
     It is the idle run if that alone exceeds the budget. Otherwise it is the busy run, with the budget scaled to that
@@ -92,12 +92,12 @@ def of_budget(judge: Judge, candidate: Candidate, remedies: Remedies, need: str)
     """
     needs = judge.file
     office = needs.smallest
-    trial = metered(needs, candidate, remedies)
+    trial = build_busy_trial(needs, candidate, remedies)
     budget = needs.count(need)
     yearly_cost = judge.year(needs, candidate, remedies)[office][need]
 
     if yearly_cost.idle > budget:
-        trial = idle(trial)
+        trial = build_idle_trial(trial)
         allowed_bytes = budget
         expected_bytes = yearly_cost.idle
         reason = advice_sentence("why-idle")
@@ -109,78 +109,81 @@ def of_budget(judge: Judge, candidate: Candidate, remedies: Remedies, need: str)
         reason = advice_sentence("why-busy", need=NEEDS[need].said(budget), idle=idle_cost)
 
     # A `limit` also averages over the warm-up, which the forecast leaves out. A narrow miss must not pass for that.
-    metered_share = 1 - Fraction(START_US, START_US + metered_us(needs, trial))
+    metered_share = 1 - Fraction(START_US, START_US + compute_metered_period_us(needs, trial))
     if expected_bytes * metered_share <= allowed_bytes:
         allowed_bytes = floor(allowed_bytes * metered_share)
 
     limit = {"metric": f"{need}_per_year", "at_office": office, "at_most": f"{allowed_bytes} B / year"}
-    expect = [{"id": need, "limit": limit, "why": reason.text(or_english(needs.language))}]
+    expect = [{"id": need, "limit": limit, "why": reason.text(language_or_english(needs.language))}]
     title = _describe_failure(needs, candidate.name, need)
-    return _format_scenario(needs, title, keys_of(needs, trial) | {"expect": expect}, needs.seed)
+    return _format_scenario(needs, title, build_trial_keys(needs, trial) | {"expect": expect}, needs.seed)
 
 
-def of_constitution(needs: Needs, name: str, need: Counted | Voted) -> str:
+def build_constitution_replay(needs: Needs, name: str, need: PowerNeed | VotingNeed) -> str:
     """Build the replay of a voting rule that misses a need: a trial with a `limit`, or a `power` check."""
     bound = needs.wanted[need.name]
     check_id = need.name.replace("_", "-")
     title = _describe_failure(needs, name, need.name)
 
-    if isinstance(need, Voted):
+    if isinstance(need, VotingNeed):
         simulated_us = needs.count(need.name) * VOTE_US // needs.voters.open_for_us
         metric, _, stat = need.figure.partition(".")
-        at_most = share_text(bound) if isinstance(bound, Fraction) else format_duration(simulated_us)
+        at_most = format_exact_share(bound) if isinstance(bound, Fraction) else format_duration(simulated_us)
         check = {"id": check_id, "limit": {"metric": metric, "stat": stat, "at_most": at_most}}
-        keys = keys_of(needs, Trial(name, "", "votes")) | {"expect": [check]}
+        keys = build_trial_keys(needs, Trial(name, "", "votes")) | {"expect": [check]}
         return _format_scenario(needs, title, keys, needs.seed)
 
-    power: Keys = {need.bound: str(bound) if isinstance(bound, int | tuple) else share_text(bound)}
+    power: ScenarioKeys = {need.bound: str(bound) if isinstance(bound, int | tuple) else format_exact_share(bound)}
     if need.bound == "min_behind":
         power["filings"] = {office: str(needs.filings[office]) for office in needs.members}
     expect = [{"id": check_id, "power": power}]
-    return _format_scenario(needs, title, constitution_keys(needs, name) | {"expect": expect}, needs.seed)
+    return _format_scenario(needs, title, build_constitution_scenario(needs, name) | {"expect": expect}, needs.seed)
 
 
-def of_failing_motion(needs: Needs, name: str, ballots: Ballots, share: Fraction) -> str:
+def build_failing_motion_replay(needs: Needs, name: str, ballots: Ballots, share: Fraction) -> str:
     """Build the replay of one motion that a majority of members supports, but that the rule does not adopt."""
-    keys = constitution_keys(needs, name)
+    keys = build_constitution_scenario(needs, name)
     keys["governance"]["open_for"] = format_duration(VOTE_US)
-    steps: list[Keys] = [
+    steps: list[ScenarioKeys] = [
         {"id": "motion", "propose": {"at_office": needs.largest(), "decision": "upgrade", "version": "next"}}
     ]
     if ballots:
         steps.append({"vote": {"proposal": "motion", "ballots": dict(ballots)}})
-    reason = advice_sentence("why-adopted", share=Amount(share, "share")).text(or_english(needs.language))
+    reason = advice_sentence("why-adopted", share=Amount(share, "share")).text(language_or_english(needs.language))
     expect = [{"id": "adopted", "decision": {"proposal": "motion", "is": "adopted"}, "why": reason}]
     keys |= {"duration": format_duration(2 * VOTE_US), "steps": steps, "expect": expect}
     return _format_scenario(needs, _describe_failure(needs, name, "adopted"), keys, needs.seed)
 
 
-def choice(needs: Needs, candidate: Candidate, remedies: Remedies, constitution: str) -> str:
+def build_chosen_scenario(needs: Needs, candidate: Candidate, remedies: Remedies, constitution: str) -> str:
     """Build a scenario of the chosen configuration for users to extend: the members' filings, and one at the start."""
     filings = {office: needs.filings[office] for office in needs.members if needs.filings[office]}
     minutes_for_20_filings = 20 * YEAR // MINUTE // (sum(filings.values()) or 1)
     minutes = min(max(minutes_for_20_filings, 1), 5)
     keys = {
         "duration": f"{minutes} min",
-        **ledgers_of(needs, Trial(candidate.model, candidate.whole, "busy", remedies)),
+        **build_ledger_keys(needs, Trial(candidate.model, candidate.whole, "busy", remedies)),
     }
     if not candidate.is_linked:  # the constitution is that of all members, and no one ledger has them all
-        keys["governance"] = keys.get("governance", {}) | governance_keys(needs, constitution)
+        keys["governance"] = keys.get("governance", {}) | build_governance_keys(needs, constitution)
     if candidate.has_witness:
         keys["witness"] = {"every": format_duration(needs.count("rewrite_noticed"))}
-    keys |= {"network": network_of(needs), **first_filing(needs.kinds[needs.largest()], needs.largest())}
+    keys |= {"network": build_network_keys(needs), **build_first_filing(needs.kinds[needs.largest()], needs.largest())}
 
     until_us = minutes * MINUTE - 15 * SECOND
     if filings:
         keys["load"] = [
-            filings_of(needs, needs.kinds[office], [office], count, until_us) for office, count in filings.items()
+            build_filing_load(needs, needs.kinds[office], [office], count, until_us)
+            for office, count in filings.items()
         ]
-    return _format_scenario(needs, name_of(candidate.name), keys | {"built_in": "on"}, needs.seed)
+    return _format_scenario(needs, describe_candidate(candidate.name), keys | {"built_in": "on"}, needs.seed)
 
 
 def _describe_failure(needs: Needs, row: str, need: str) -> Sentence:
-    return advice_sentence("replay-title", name=name_of(row), need=NEEDS[need].said(needs.wanted[need]))
+    return advice_sentence("replay-title", name=describe_candidate(row), need=NEEDS[need].said(needs.wanted[need]))
 
 
-def _format_scenario(needs: Needs, title: Sentence, keys: Keys, seed: int) -> str:
-    return yaml_text({**head_of(needs, title.text(or_english(needs.language))), "seed": str(seed), **keys})
+def _format_scenario(needs: Needs, title: Sentence, keys: ScenarioKeys, seed: int) -> str:
+    return format_yaml_document(
+        {**build_header_keys(needs, title.text(language_or_english(needs.language))), "seed": str(seed), **keys}
+    )

@@ -14,18 +14,18 @@ from ipchain.errors import ComputerError
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.choice import Adviser
 from ipchain.experiment.advice.judge import Judge, Unplayed
-from ipchain.experiment.comparisons.comparison import Comparison, Standing, again, compare
+from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare, rebuild_comparison
 from ipchain.experiment.comparisons.finished_runs import FinishedRun, RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.scenario.describing.writer import without_secrets
+from ipchain.scenario.describing.writer import redact_secrets
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs.model import Candidate, Needs, Trial
 from ipchain.scenario.needs.reading import parse_needs
-from ipchain.scenario.needs.trials import comparison_text
+from ipchain.scenario.needs.trials import build_comparison_text
 
 
 @dataclass(frozen=True, slots=True)
-class Advised:
+class AdviceWithRuns:
     """Advice with the runs behind it.
 
     `trials` maps each trial to its additional seeds. `made` counts the runs that did not come from the cache.
@@ -39,10 +39,12 @@ class Advised:
 
     def comparison(self) -> Comparison:
         """Combine all runs into one comparison."""
-        scenario = without_secrets(load_text(comparison_text(self.needs, self.trials)), allow_large=True)
+        scenario = redact_secrets(load_text(build_comparison_text(self.needs, self.trials)), allow_large=True)
         cells = [trial.name for trial in self.trials]
         seeds = (self.needs.seed,)
-        return again(scenario, self.runs, cells=cells, seeds=seeds, signatures="ideal", strict=False, ended="completed")
+        return rebuild_comparison(
+            scenario, self.runs, cells=cells, seeds=seeds, signatures="ideal", strict=False, ended="completed"
+        )
 
 
 def advise(
@@ -52,7 +54,7 @@ def advise(
     cache: RunCache | None = None,
     fresh: bool = False,
     progress: Callable[[Standing], None] | None = None,
-) -> Advised:
+) -> AdviceWithRuns:
     """Run trials until the advice is complete. This call blocks.
 
     The arguments are those of `compare`. The total that is reported to `progress` grows with each round.
@@ -68,7 +70,7 @@ def advise(
 
     while True:
         try:
-            return Advised(adviser.advice(len(runs)), needs, trials, tuple(runs.values()), new_run_count)
+            return AdviceWithRuns(adviser.advice(len(runs)), needs, trials, tuple(runs.values()), new_run_count)
         except Unplayed:
             missing_runs = list(judge.wanted)
             judge.wanted.clear()
@@ -79,7 +81,7 @@ def advise(
             is_single_run = len(seeds) * len(batch) == 1 and pool.scheduler is None
             baseline = Standing(len(runs), total, len(runs) - new_run_count, None)
             comparison = compare(
-                load_text(comparison_text(needs, dict.fromkeys(batch, ()))),
+                load_text(build_comparison_text(needs, dict.fromkeys(batch, ()))),
                 seeds=seeds,
                 where=WorkerPool(1) if is_single_run else pool,
                 cache=cache,
@@ -103,7 +105,7 @@ def _check_complete(comparison: Comparison) -> None:
             raise ComputerError(f"the trial {run.cell} takes too long on this computer; ask about fewer offices")
 
 
-def advice_in(comparison: Comparison) -> Advice | None:
+def derive_advice(comparison: Comparison) -> Advice | None:
     """Derive the advice from a finished comparison. None if it names no valid needs file, or lacks a required run."""
     scenario = comparison.scenario
     needs_source = dict(scenario.beside).get(comparison.comparing.needs)

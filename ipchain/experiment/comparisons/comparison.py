@@ -17,28 +17,34 @@ from types import MappingProxyType
 from typing import Literal
 
 from ipchain.errors import InvariantViolation, UsageError, invariant
-from ipchain.experiment.comparisons.comparison_run import Reader, Task, data_of, questions_in
+from ipchain.experiment.comparisons.comparison_run import (
+    QuestionReader,
+    Task,
+    hash_resolved_scenario,
+    list_cell_questions,
+)
 from ipchain.experiment.comparisons.finished_runs import DamagedRecord, Finding, FinishedRun, RunCache, Word
 from ipchain.experiment.comparisons.tally import (
     Asked,
     Check,
     VerdictWord,
-    asked_of,
-    checks_of,
-    needed_in,
-    word_of_cell,
-    word_of_run,
-    worst,
+    find_worst_verdict,
+    judge_cell,
+    judge_run,
+    list_expectations,
+    list_required_findings,
+    tally_checks,
 )
-from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, answers
+from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, run_tasks
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.names import Micros
-from ipchain.scenario.describing.writer import every_expectation, without_secrets
-from ipchain.scenario.loader import cells_of, text_of
+from ipchain.scenario.describing.writer import list_distinct_expectations, redact_secrets
+from ipchain.scenario.loader import load_all_cells, to_scenario_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import refuse_signature_sizes
-from ipchain.scenario.sections.comparison import CellCoordinates, ComparisonPlan
+from ipchain.scenario.sections.cells import CellCoordinates
+from ipchain.scenario.sections.comparison import ComparisonPlan
+from ipchain.scenario.unsupported import refuse_signature_sizes
 from ipchain.version import code_sha256
 
 Ended = Literal["completed", "interrupted", "budget", "failed"]
@@ -85,7 +91,7 @@ class Comparison:
     @property
     def verdict(self) -> VerdictWord:
         """The verdict over all cells: the worst of them."""
-        return worst(self.verdict_of(name) for name in self.cells)
+        return find_worst_verdict(self.verdict_of(name) for name in self.cells)
 
     @property
     def ok(self) -> bool:
@@ -103,7 +109,7 @@ class Comparison:
 
     def verdict_of(self, cell: str) -> VerdictWord:
         """Return the verdict on everything that must hold in a cell. A cell without runs is not tested."""
-        verdict = word_of_cell(self.checks, cell)
+        verdict = judge_cell(self.checks, cell)
         return "not-tested" if verdict == "nothing-to-judge" and not self.runs_of(cell) else verdict
 
     def runs_of(self, cell: str) -> tuple[FinishedRun, ...]:
@@ -112,11 +118,13 @@ class Comparison:
 
     def word_of(self, run: FinishedRun) -> Word:
         """Return the verdict of one run on everything that must hold in every run."""
-        return word_of_run(run, asked_of(self.cells[run.cell], strict=self.strict), strict=self.strict)
+        return judge_run(run, list_expectations(self.cells[run.cell], strict=self.strict), strict=self.strict)
 
     def broken_in(self, run: FinishedRun) -> tuple[Finding, ...]:
         """List the checks that must hold in every run and fail in this one."""
-        required_findings = needed_in(run, asked_of(self.cells[run.cell], strict=self.strict), strict=self.strict)
+        required_findings = list_required_findings(
+            run, list_expectations(self.cells[run.cell], strict=self.strict), strict=self.strict
+        )
         return tuple(finding for finding in required_findings if finding.word == "does-not-hold")
 
     def __repr__(self) -> str:
@@ -140,7 +148,7 @@ def compare(
     fail_fast: bool = False,
     allow_large: bool = False,
     progress: Callable[[Standing], None] | None = None,
-    reader: Reader | None = None,
+    reader: QuestionReader | None = None,
 ) -> Comparison:
     """Run every cell with every seed and judge the results. This call blocks.
 
@@ -154,7 +162,7 @@ def compare(
     plan = scenario.compare
     if plan is None:
         raise UsageError(f"'{scenario.name}' compares nothing: it has no 'compare'")
-    scenario = without_secrets(scenario, allow_large=allow_large)
+    scenario = redact_secrets(scenario, allow_large=allow_large)
     selected_cells = _load_selected_cells(scenario, plan, cells, allow_large=allow_large)
     if (signatures, transport) != ("ideal", "simulated"):
         for cell in selected_cells.values():
@@ -163,13 +171,13 @@ def compare(
     common_seeds = tuple(plan.seeds if seeds is None else dict.fromkeys(seeds))
     if cache is None:
         cache = RunCache(None)
-    expectations = {name: asked_of(cell, strict=strict) for name, cell in selected_cells.items()}
+    expectations = {name: list_expectations(cell, strict=strict) for name, cell in selected_cells.items()}
     collector = _RunCollector(
         expectations, strict=strict, fail_fast=fail_fast, cache=cache, fresh=fresh, progress=progress
     )
 
-    scenario_text = text_of(scenario, allow_large=allow_large)
-    data_digests = {name: data_of(cell) for name, cell in selected_cells.items()}
+    scenario_text = to_scenario_text(scenario, allow_large=allow_large)
+    data_digests = {name: hash_resolved_scenario(cell) for name, cell in selected_cells.items()}
     planned_runs = [(name, seed) for seed in common_seeds for name in selected_cells]
     for name in selected_cells:
         additional_seeds = plan.seeds_of(name, common_seeds)[len(common_seeds) :]
@@ -186,7 +194,7 @@ def compare(
             data=data_digests[name],
             transport=transport,
             speed=speed,
-            reader=reader if questions_in(selected_cells[name]) else None,
+            reader=reader if list_cell_questions(selected_cells[name]) else None,
         )
         for name, seed in planned_runs
     ]
@@ -210,7 +218,7 @@ def compare(
     )
 
 
-def again(
+def rebuild_comparison(
     scenario: Scenario,
     runs: Sequence[FinishedRun],
     *,
@@ -254,8 +262,8 @@ def _assemble_comparison(
     positions = {cell_and_seed: index for index, cell_and_seed in enumerate(planned_runs)}
     sorted_runs = tuple(sorted(runs, key=lambda run: positions[run.cell, run.seed]))
 
-    check_order = [expectation.id for expectation in every_expectation(cells.values())]
-    expectations = {name: asked_of(cell, strict=strict) for name, cell in cells.items()}
+    check_order = [expectation.id for expectation in list_distinct_expectations(cells.values())]
+    expectations = {name: list_expectations(cell, strict=strict) for name, cell in cells.items()}
     return Comparison(
         scenario=scenario,
         comparing=plan,
@@ -266,7 +274,7 @@ def _assemble_comparison(
         transport=transport,
         strict=strict,
         runs=sorted_runs,
-        checks=checks_of(expectations, seeds, sorted_runs, check_order, strict=strict, own_seeds=planned_seeds),
+        checks=tally_checks(expectations, seeds, sorted_runs, check_order, strict=strict, own_seeds=planned_seeds),
         ended=ended,
         made=new_run_count,
         damaged=damaged,
@@ -277,7 +285,7 @@ def _load_selected_cells(
     scenario: Scenario, plan: ComparisonPlan, cells: Sequence[CellCoordinates] | None, *, allow_large: bool
 ) -> dict[str, Scenario]:
     """Load the scenarios of these cells, by name. None selects all cells of the plan."""
-    all_cells = cells_of(scenario, allow_large=allow_large)
+    all_cells = load_all_cells(scenario, allow_large=allow_large)
     selection = [cell.choice for cell in plan.cells] if cells is None else list(cells)
     invariant(set(selection) <= {cell.cell for cell in all_cells}, "comparison.cells-are-its-own", cells=selection)
     names = {cell.choice: cell.name for cell in plan.cells}
@@ -321,7 +329,7 @@ class _RunCollector:
         if self._fail_fast and any(map(self._has_failed, self.runs)):
             gate.close()
 
-        results = answers(uncached_tasks, pool, gate)
+        results = run_tasks(uncached_tasks, pool, gate)
         try:
             for task, run in results:
                 if run.ended == "interrupted":
@@ -355,4 +363,4 @@ class _RunCollector:
             self._progress(Standing(len(self.runs), self._total, len(self.runs) - self.made, run))
 
     def _has_failed(self, run: FinishedRun) -> bool:
-        return word_of_run(run, self._expectations[run.cell], strict=self._strict) == "does-not-hold"
+        return judge_run(run, self._expectations[run.cell], strict=self._strict) == "does-not-hold"

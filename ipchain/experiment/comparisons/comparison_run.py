@@ -15,37 +15,38 @@ import msgspec
 
 from ipchain.checkers.verdict import Verdict
 from ipchain.errors import ComputerError
-from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, Replied, Word, key_of
-from ipchain.experiment.facts.overload import Overload, overload_of
+from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, Replied, Word, compute_cache_key
+from ipchain.experiment.facts.overload import Overload, find_overload
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import has_stalled
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics import interop_metrics
 from ipchain.metrics.packets import RULES as OF_PACKETS
-from ipchain.metrics.packets import WINDOW_RULES, gauge_of, measure_links
+from ipchain.metrics.packets import WINDOW_RULES, build_link_metric_fold, measure_links
 from ipchain.metrics.requests import Requests
-from ipchain.metrics.table import gauge, measure
-from ipchain.metrics.usage import metered
-from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
+from ipchain.metrics.table import build_metric, measure_run
+from ipchain.metrics.usage import attach_meters
+from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, find_settling
 from ipchain.names import Micros
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import cell_of
+from ipchain.scenario.loader import load_cell
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import Cell, CellCoordinates, Compared
-from ipchain.scenario.sections.metric_words import ANY_METRIC, METRICS, PER_YEAR
+from ipchain.scenario.sections.cells import CellCoordinates
+from ipchain.scenario.sections.comparison import Cell, Compared
+from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_METRIC_NAMES
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.gc_pause import collect_if_grown, gc_afterwards
 from ipchain.sentences.clauses import question_clause
-from ipchain.sentences.sentence import packed
-from ipchain.trace.journal import one_by_one
+from ipchain.sentences.sentence import pack_finding
+from ipchain.trace.journal import build_dispatching_reader
 from ipchain.version import code_sha256
 
-KNOWN_CELLS: Final = 64
+MAX_CACHED_CELLS: Final = 64
 
-Reader = Callable[[RunFacts, Question], Replied]
+QuestionReader = Callable[[RunFacts, Question], Replied]
 """Answers a question about a run. Readers live in a higher layer, so the caller passes one; it is pickled by name."""
 
 
@@ -67,7 +68,7 @@ class Task:
     data: str
     transport: Transport = "simulated"
     speed: Speed = Fraction(1)
-    reader: Reader | None = None
+    reader: QuestionReader | None = None
 
     @property
     def cell(self) -> str:
@@ -78,7 +79,7 @@ class Task:
     def key(self) -> str:
         """The cache key: a digest of all inputs of the run and of the requested metrics."""
         text = self.text
-        return key_of(
+        return compute_cache_key(
             scenario=hashlib.sha256(text.source).hexdigest(),
             beside=[(name, hashlib.sha256(raw).hexdigest()) for name, raw in text.beside],
             stored_registers=hashlib.sha256(text.stored_registers).hexdigest(),
@@ -97,7 +98,7 @@ class Task:
 
 
 @gc_afterwards()
-def do(task: Task, progress: Callable[[Progress], None] | None = None) -> FinishedRun:
+def run_task(task: Task, progress: Callable[[Progress], None] | None = None) -> FinishedRun:
     """Perform the run of a task. Raise ComputerError if this process has other code or data than the caller."""
     scenario, data_digest = _load_cell(task.text, task.choice)
     if code_sha256() != task.program or data_digest != task.data:
@@ -115,16 +116,16 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
         compared=[figure.metric for figure in task.figures],
     )
     collect_if_grown()  # the checkers, and the offices of several ledgers, are done
-    record = kept(result, task)
+    record = summarize_run(result, task)
     result.trace.compact.clear()  # the offices still refer to it, so the collector would scan every event
     return record
 
 
-def kept(result: Result, task: Task) -> FinishedRun:
+def summarize_run(result: Result, task: Task) -> FinishedRun:
     """Build the record that a comparison keeps of a run. A live run that fell behind real time has no metrics."""
     if task.find_warm_up:
         parts = result.parts.values() or (result,)
-        settlings = (settling_of(part.scenario, part.trace, part.folds) for part in parts)
+        settlings = (find_settling(part.scenario, part.trace, part.folds) for part in parts)
         settling = max(settlings, key=lambda candidate: (not candidate.settled, candidate.warm_up_us))
         warm_up_us = settling.warm_up_us
     else:
@@ -155,7 +156,7 @@ def kept(result: Result, task: Task) -> FinishedRun:
         return record
 
     replies = []
-    for question in questions_in(result.scenario):
+    for question in list_cell_questions(result.scenario):
         reply = task.reader(facts, question)
         if not record.is_whole or (was_late and question.kind == "metric"):
             reply = msgspec.structs.replace(reply, value="unknown", answer=question_clause("unknown").stored())
@@ -163,13 +164,13 @@ def kept(result: Result, task: Task) -> FinishedRun:
     return msgspec.structs.replace(record, replies=tuple(replies))
 
 
-def questions_in(cell: Scenario) -> tuple[Question, ...]:
+def list_cell_questions(cell: Scenario) -> tuple[Question, ...]:
     """List the questions under `ask`, or the one that an expectation `answers`.
 
     No question is inferred: a comparison without questions is about its metrics.
     """
     if cell.ask or any(expectation.answers for expectation in cell.expect):
-        return questions_of(cell)
+        return list_questions(cell)
     return ()
 
 
@@ -177,17 +178,17 @@ def _add_measurements(result: Result, warm_up_us: Micros, skipped: Collection[st
     """Add the measurements taken after this warm-up, so that answers show the same values as the tables."""
     scenario = replace(result.scenario, warm_up_us=warm_up_us)
     records = result.trace.compact
-    folds = metered(result.folds, result.trace)
+    folds = attach_meters(result.folds, result.trace)
     if result.parts:
         measurements = measure_links(scenario, records)
     else:
-        measurements = measure(scenario, records, folds, in_detail=False, skipped=skipped)
+        measurements = measure_run(scenario, records, folds, in_detail=False, skipped=skipped)
     parts = {name: _add_measurements(part, warm_up_us, skipped) for name, part in result.parts.items()}
     return replace(result, scenario=scenario, measurements=tuple(measurements), parts=parts)
 
 
 def _find_overload(facts: RunFacts) -> Overload | None:
-    return overload_of(facts, facts.result.folds.filled(Requests, facts.trace.compact))
+    return find_overload(facts, facts.result.folds.filled(Requests, facts.trace.compact))
 
 
 def _has_stalled(facts: RunFacts) -> bool:
@@ -197,16 +198,16 @@ def _has_stalled(facts: RunFacts) -> bool:
     return has_stalled(facts)
 
 
-def data_of(scenario: Scenario) -> str:
+def hash_resolved_scenario(scenario: Scenario) -> str:
     """Compute the digest of a cell's scenario, including defaults and office data."""
     return hashlib.sha256(dump_resolved_yaml(scenario).encode()).hexdigest()
 
 
-@lru_cache(maxsize=KNOWN_CELLS)
+@lru_cache(maxsize=MAX_CACHED_CELLS)
 def _load_cell(text: ScenarioText, choice: CellCoordinates) -> tuple[Scenario, str]:
     """Load the scenario of a cell, with its digest. It is cached in each process."""
-    scenario = cell_of(text, choice)
-    return scenario, data_of(scenario)
+    scenario = load_cell(text, choice)
+    return scenario, hash_resolved_scenario(scenario)
 
 
 def _to_finding(verdict: Verdict) -> Finding:
@@ -219,7 +220,7 @@ def _to_finding(verdict: Verdict) -> Finding:
         offices=verdict.offices,
         built_in=verdict.built_in,
         severity="must" if verdict.severity == "must" else "should",
-        told=packed(verdict.observed),
+        told=pack_finding(verdict.observed),
     )
 
 
@@ -227,8 +228,8 @@ def _measure_offices(result: Result, warm_up_us: Micros) -> dict[str, Fraction]:
     """Measure the metrics of each office that a yearly forecast needs, with names like `storage_per_year.MT`."""
     end_us = result.ended_at_us
     values = {}
-    for name in ("throughput", *PER_YEAR.values()):
-        metric = gauge(name, result.folds)
+    for name in ("throughput", *YEARLY_METRIC_NAMES.values()):
+        metric = build_metric(name, result.folds)
         for office in result.scenario.offices:
             value, _ = metric.figure("mean", ((warm_up_us, end_us + 1),), end=end_us, office=office.code)
             if value is not None:
@@ -246,15 +247,15 @@ def _collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us
         f"{measurement.name}.{stat}": value for measurement in measurements for stat, value in measurement.stats.items()
     }
     for measurement in measurements:
-        if ANY_METRIC[measurement.name].by_kind:
+        if ALL_METRICS[measurement.name].by_kind:
             details = measurement.detail.items()
             values |= {f"{measurement.name}.{kind}": value for kind, value in details if kind.isidentifier()}
-    if not result.parts and any(figure.metric in PER_YEAR.values() for figure in requested):
+    if not result.parts and any(figure.metric in YEARLY_METRIC_NAMES.values() for figure in requested):
         values |= _measure_offices(result, warm_up_us)
 
     values_by_ledger = [_collect_metrics(part, requested, warm_up_us) for part in result.parts.values()]
     for name in {name for ledger_values in values_by_ledger for name in ledger_values}:
-        pick_worst = min if ANY_METRIC[name.partition(".")[0]].more_is_better else max
+        pick_worst = min if ALL_METRICS[name.partition(".")[0]].more_is_better else max
         values[name] = pick_worst(ledger_values[name] for ledger_values in values_by_ledger if name in ledger_values)
     if not result.scenario.whole.ledgers:  # one shared ledger has no window
         values |= {figure.name: Fraction(0) for figure in requested if figure.metric in WINDOW_RULES}
@@ -271,13 +272,17 @@ def _measure_extra_statistics(
     end_us = result.ended_at_us
     values = {}
     for figure in requested:
-        if figure.metric not in measurable_metrics or figure.stat in ANY_METRIC[figure.metric].stats:
+        if figure.metric not in measurable_metrics or figure.stat in ALL_METRICS[figure.metric].stats:
             continue
-        if ANY_METRIC[figure.metric].is_whole_run:  # it has no other statistic
+        if ALL_METRICS[figure.metric].is_whole_run:  # it has no other statistic
             continue
 
-        metric = gauge_of(figure.metric, result.scenario) if result.parts else gauge(figure.metric, result.folds)
-        result.folds.show(result.trace.compact, one_by_one(metric.handlers))
+        metric = (
+            build_link_metric_fold(figure.metric, result.scenario)
+            if result.parts
+            else build_metric(figure.metric, result.folds)
+        )
+        result.folds.show(result.trace.compact, build_dispatching_reader(metric.handlers))
         value, _ = metric.figure(figure.stat, ((warm_up_us, end_us + 1),), end=end_us)
         if value is not None:
             values[figure.name] = value

@@ -14,17 +14,17 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.metrics.bootstrap import CONFIDENCE, RESAMPLES, Estimate, Precision, estimates, precision
+from ipchain.metrics.bootstrap import CONFIDENCE, RESAMPLES, Estimate, Precision, compute_precision, estimate_means
 from ipchain.metrics.paired_difference import Comparison as Paired
-from ipchain.metrics.paired_difference import holm, judged, pairs
-from ipchain.metrics.statistics import NoAnswer, Number, Summary, summary
+from ipchain.metrics.paired_difference import adjust_by_holm, build_comparison, pair_by_seed
+from ipchain.metrics.statistics import NoAnswer, Number, Summary, summarise_runs
 from ipchain.problems import InvalidValue
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.reading.scalars import metric_name
+from ipchain.scenario.reading.scalars import parse_metric_name
 from ipchain.scenario.sections.comparison import Compared
-from ipchain.scenario.sections.metric_words import ANY_METRIC, STATS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS
 
-MOST_TOGETHER: Final = 64
+MAX_RESAMPLING_BATCH: Final = 64
 """The most samples that are resampled together: beyond that, memory grows and nothing gets faster."""
 
 
@@ -84,7 +84,7 @@ class Estimates:
         return next((entry for entry in self.differences if entry.figure == figure and entry.cell == cell), None)
 
 
-def weigh(
+def estimate_metrics(
     runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], baseline: str, bootstrap: Bootstrap
 ) -> Estimates:
     """Estimate each metric in each cell, and its difference from the baseline. `runs` are keyed by cell name."""
@@ -92,20 +92,20 @@ def weigh(
     values = {(entry.figure, entry.cell): entry.values for entry in by_cell}
 
     contrasts = [(figure, cell, baseline) for figure in figures for cell in runs if cell != baseline]
-    unadjusted = differences(values, contrasts, bootstrap)
+    unadjusted = compute_differences(values, contrasts, bootstrap)
     p_values = {
         _format_key(difference): difference.paired.test.p
         for difference in unadjusted
         if difference.paired.test is not None
     }
-    adjusted_p_values = holm(p_values)
+    adjusted_p_values = adjust_by_holm(p_values)
     adjusted = tuple(
         replace(difference, adjusted_p=adjusted_p_values.get(_format_key(difference))) for difference in unadjusted
     )
     return Estimates(baseline, tuple(figures), by_cell, adjusted)
 
 
-def differences(
+def compute_differences(
     values: Mapping[tuple[Compared, str], Mapping[int, Number]],
     contrasts: Sequence[tuple[Compared, str, str]],
     bootstrap: Bootstrap,
@@ -114,25 +114,25 @@ def differences(
 
     `values` holds the runs' values by metric and cell. The p-values are not adjusted yet.
     """
-    samples = [pairs(values[figure, cell], values[figure, baseline]) for figure, cell, baseline in contrasts]
+    samples = [pair_by_seed(values[figure, cell], values[figure, baseline]) for figure, cell, baseline in contrasts]
     means = _estimate_means([sample.differences for sample in samples], bootstrap)
 
     results = []
     for (figure, cell, baseline), sample, mean in zip(contrasts, samples, means, strict=True):
         stream = RandomStream(bootstrap.seed, f"signs:{cell}:{baseline}:{figure.name}")
-        paired = judged(sample, mean, stream, bootstrap.confidence)
-        results.append(Difference(cell, baseline, figure, unit_of(figure), paired, adjusted_p=None))
+        paired = build_comparison(sample, mean, stream, bootstrap.confidence)
+        results.append(Difference(cell, baseline, figure, get_metric_unit(figure), paired, adjusted_p=None))
     return tuple(results)
 
 
-def figures_of(runs: Iterable[FinishedRun]) -> tuple[str, ...]:
+def list_metric_names(runs: Iterable[FinishedRun]) -> tuple[str, ...]:
     """List the names of all metrics that any of the runs has, sorted."""
     return tuple(sorted({name for run in runs for name in run.figures}))
 
 
-def unit_of(figure: Compared) -> str:
+def get_metric_unit(figure: Compared) -> str:
     """Return the unit in which the values of this metric are stored."""
-    return ANY_METRIC[figure.metric].stored_unit
+    return ALL_METRICS[figure.metric].stored_unit
 
 
 def _estimate_cells(
@@ -145,12 +145,12 @@ def _estimate_cells(
         CellFigure(
             cell=cell,
             figure=figure,
-            unit=unit_of(figure),
+            unit=get_metric_unit(figure),
             values=values_by_seed,
             without=tuple(run.seed for run in runs[cell] if run.seed not in values_by_seed),
-            summary=summary(tuple(values_by_seed.values())),
+            summary=summarise_runs(tuple(values_by_seed.values())),
             estimate=mean,
-            precision=precision(mean),
+            precision=compute_precision(mean),
         )
         for (figure, cell), values_by_seed, mean in zip(keys, samples, means, strict=True)
     )
@@ -174,9 +174,9 @@ def _estimate_means(samples: Sequence[Sequence[Number]], bootstrap: Bootstrap) -
 
     means: dict[int, Estimate] = {}
     for size, indices in indices_by_size.items():
-        for start in range(0, len(indices), MOST_TOGETHER):
-            batch = indices[start : start + MOST_TOGETHER]
-            batch_means = estimates(
+        for start in range(0, len(indices), MAX_RESAMPLING_BATCH):
+            batch = indices[start : start + MAX_RESAMPLING_BATCH]
+            batch_means = estimate_means(
                 [samples[index] for index in batch],
                 RandomStream(bootstrap.seed, f"bootstrap:{size}"),
                 confidence=bootstrap.confidence,
@@ -192,21 +192,21 @@ def _format_key(difference: Difference) -> str:
 
 def describe_how_to_measure(figure: Compared) -> str:
     """Describe how to get a metric that comparisons compute only on request; empty for any other."""
-    metric = ANY_METRIC.get(figure.metric)
+    metric = ALL_METRICS.get(figure.metric)
     if metric is not None and metric.is_whole_run and figure.stat in metric.stats:
         return f"it is measured only if 'compare.metrics' lists {figure.metric}, and only in runs that give it a sample"
     return ""
 
 
-def figure_named(name: str, known: Collection[str]) -> Compared | InvalidValue:
+def parse_metric(name: str, known: Collection[str]) -> Compared | InvalidValue:
     """Parse the name of a metric given by a user. A plugin's metric, or one by message kind, must be in `known`."""
     metric, _, stat = name.strip().partition(".")
     figure = Compared(metric, stat or "mean")
-    if figure.name in known and (metric not in ANY_METRIC or figure.stat not in STATS):
+    if figure.name in known and (metric not in ALL_METRICS or figure.stat not in STATS):
         return figure
 
-    parsed_name = metric_name(name)
+    parsed_name = parse_metric_name(name)
     if isinstance(parsed_name, InvalidValue):
         return parsed_name
     metric, _, stat = parsed_name.partition(".")
-    return Compared(metric, stat or ANY_METRIC[metric].stat)
+    return Compared(metric, stat or ALL_METRICS[metric].stat)

@@ -118,12 +118,12 @@ def record_sha256(run: FinishedRun) -> str:
     return hashlib.sha256(msgspec.json.encode(run, order="deterministic")).hexdigest()
 
 
-def key_of(**inputs: Any) -> str:
+def compute_cache_key(**inputs: Any) -> str:
     """Compute the hexadecimal digest of a run's inputs, which are plain values. Their order does not matter."""
     return hashlib.sha256(msgspec.json.encode(inputs, order="deterministic")).hexdigest()
 
 
-def line_of(key: str, run: FinishedRun) -> bytes:
+def encode_cache_line(key: str, run: FinishedRun) -> bytes:
     """Encode a run as one line of JSON, with its key and a checksum of both."""
     raw = msgspec.json.encode(run)
     return (
@@ -132,7 +132,7 @@ def line_of(key: str, run: FinishedRun) -> bytes:
     )
 
 
-def read_line(line: bytes, location: str) -> tuple[str, FinishedRun]:
+def decode_cache_line(line: bytes, location: str) -> tuple[str, FinishedRun]:
     """Decode a line of the cache into its key and run. Raise DamagedRecord if it is malformed or was changed."""
     try:
         record = msgspec.json.decode(line, type=_Line)
@@ -175,7 +175,7 @@ class RunCache:
             self.path.parent.mkdir(parents=True, exist_ok=True)
             descriptor = os.open(self.path, os.O_RDWR | os.O_CREAT | os.O_APPEND | getattr(os, "O_BINARY", 0), 0o644)
             try:
-                line = self._find_separator(descriptor) + line_of(key, run)
+                line = self._find_separator(descriptor) + encode_cache_line(key, run)
                 if os.write(descriptor, line) < len(line):
                     raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
                 os.fsync(descriptor)
@@ -206,7 +206,7 @@ class RunCache:
             if not line:
                 continue
             try:
-                key, run = read_line(line, f"{path}:{number}")
+                key, run = decode_cache_line(line, f"{path}:{number}")
             except DamagedRecord as error:
                 damaged.append(error)
                 continue
@@ -220,7 +220,7 @@ class RunCache:
         """Rewrite the file without damaged lines, so that they are reported only once."""
         temporary_path = path.with_name(f".{path.name}.{os.getpid()}")
         try:
-            temporary_path.write_bytes(b"".join(line_of(key, run) for key, run in self._runs.items()))
+            temporary_path.write_bytes(b"".join(encode_cache_line(key, run) for key, run in self._runs.items()))
             temporary_path.replace(path)
         except OSError as error:
             raise ComputerError(f"cannot mend {path}: {error.strerror}") from error

@@ -13,13 +13,13 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.corrections import corrected
-from ipchain.scenario.reading.overrides import extended, overridden
+from ipchain.scenario.reading.corrections import apply_corrections
+from ipchain.scenario.reading.overrides import apply_overrides, merge_over_base
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.scenario.reading.repair import repaired_tree
+from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.reading.scalars import SCALARS, ScalarName
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.writing import Data
+from ipchain.scenario.yaml.writing import YamlData
 
 Settings = dict[str, dict[str, str]]
 """For each setting that varies, its value in each cell."""
@@ -35,7 +35,7 @@ _UNITS: Final[Mapping[ScalarName, str]] = {
 """The kinds of amount, each with the unit of its parsed value."""
 
 
-class Swept(Struct, frozen=True):
+class NumericSetting(Struct, frozen=True):
     """A numeric setting below `axis`, with its value in each cell whose variant states it."""
 
     axis: str
@@ -52,7 +52,7 @@ class Swept(Struct, frozen=True):
         return f"{self.path}_count" if self.path == self.axis else self.path
 
 
-def settings_of(scenario: Scenario, cells: Mapping[str, Scenario]) -> Settings:
+def find_varied_settings(scenario: Scenario, cells: Mapping[str, Scenario]) -> Settings:
     """Find the settings that vary between the cells.
 
     An axis is reported by its paths if its variants are exactly the combinations of their values. Otherwise it is
@@ -71,7 +71,7 @@ def settings_of(scenario: Scenario, cells: Mapping[str, Scenario]) -> Settings:
     return settings
 
 
-def numbers_of(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[Swept]:
+def find_numeric_settings(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[NumericSetting]:
     """Yield the settings whose values are numbers in one unit, and differ among the cells that state them."""
     for axis, paths in _find_varied_paths(scenario, cells):
         for path, texts in paths.items():
@@ -79,7 +79,7 @@ def numbers_of(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[Sw
                 if len(values) != len(texts):
                     continue
                 if len(set(values.values())) > 1:
-                    yield Swept(axis, path, unit, values, is_everywhere=len(values) == len(cells))
+                    yield NumericSetting(axis, path, unit, values, is_everywhere=len(values) == len(cells))
                 break
 
 
@@ -93,7 +93,7 @@ def _parse_in_each_unit(texts: Mapping[str, str]) -> Iterator[tuple[str, dict[st
 
 def _find_varied_paths(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[tuple[str, Settings]]:
     """Yield each axis, with the paths below it whose text is not the same in all cells."""
-    variants = written(scenario)[0].get("variants")
+    variants = read_stated_settings(scenario)[0].get("variants")
     axes = scenario.compare.axes if scenario.compare else ()
     for axis in axes:
         axis_variants = variants.get(axis.key) if isinstance(variants, dict) else None
@@ -110,7 +110,7 @@ def _find_varied_paths(scenario: Scenario, cells: Mapping[str, Scenario]) -> Ite
         yield axis.key, varied_paths
 
 
-def _flatten(path: str, data: Data) -> Iterator[tuple[str, str]]:
+def _flatten(path: str, data: YamlData) -> Iterator[tuple[str, str]]:
     """Yield the dotted path and text of each scalar. A list item is named by its `id`, or else by its index."""
     if isinstance(data, str):
         yield path, data
@@ -123,25 +123,27 @@ def _flatten(path: str, data: Data) -> Iterator[tuple[str, str]]:
             yield from _flatten(f"{path}.{name}", value)
 
 
-def written(scenario: Scenario, extra_overrides: tuple[str, ...] = ()) -> tuple[dict[str, Data], ProblemReport]:
+def read_stated_settings(
+    scenario: Scenario, extra_overrides: tuple[str, ...] = ()
+) -> tuple[dict[str, YamlData], ProblemReport]:
     """Read what the scenario states after applying its base and all overrides. Also return the problems found."""
     report = ProblemReport()
-    tree = repaired_tree(scenario.source, scenario.path, allow_large=True)[0]
+    tree = parse_with_repairs(scenario.source, scenario.path, allow_large=True)[0]
     assert isinstance(tree, MapNode)
 
     base_name = tree.get("extends")
     if isinstance(base_name, ScalarNode):
-        base = repaired_tree(dict(scenario.beside)[base_name.text], base_name.text, allow_large=True)[0]
+        base = parse_with_repairs(dict(scenario.beside)[base_name.text], base_name.text, allow_large=True)[0]
         assert isinstance(base, MapNode)
-        tree = extended(base, tree)
+        tree = merge_over_base(base, tree)
 
-    overridden_tree = overridden(tree, (*scenario.overrides, *extra_overrides), report)
-    data = _to_plain_data(corrected(overridden_tree, report))
+    overridden_tree = apply_overrides(tree, (*scenario.overrides, *extra_overrides), report)
+    data = _to_plain_data(apply_corrections(overridden_tree, report))
     assert isinstance(data, dict)
     return data, report
 
 
-def _to_plain_data(node: Node) -> Data:
+def _to_plain_data(node: Node) -> YamlData:
     match node:
         case ScalarNode():
             return node.text

@@ -13,7 +13,7 @@ from typing import Final, Literal
 
 from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, Word
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.expectations import ALL_RUNS, Runs, is_needed
+from ipchain.scenario.sections.expectations import ALL_RUNS, Runs, decides_verdict
 
 VerdictWord = Literal[Word, "nothing-to-judge"]
 
@@ -74,15 +74,15 @@ class Check:
         return next((result for result in self.cells if result.cell == name), None)
 
 
-def asked_of(scenario: Scenario, *, strict: bool) -> tuple[Asked, ...]:
+def list_expectations(scenario: Scenario, *, strict: bool) -> tuple[Asked, ...]:
     """List the expectations of a cell, in file order. `strict` treats `should` as `must`."""
     return tuple(
-        Asked(expectation.id, is_needed(expectation.severity, strict=strict), expectation.runs)
+        Asked(expectation.id, decides_verdict(expectation.severity, strict=strict), expectation.runs)
         for expectation in scenario.expect
     )
 
 
-def checks_of(
+def tally_checks(
     cells: Mapping[str, Sequence[Asked]],
     seeds: Sequence[int],
     runs: Iterable[FinishedRun],
@@ -109,13 +109,13 @@ def checks_of(
     ordered_ids = [check_id for check_id in order if check_id in expectations]
     for check_id in dict.fromkeys((*ordered_ids, *expectations)):
         cell_names = [cell for cell in cells if _has_expectation(cells[cell], check_id)]
-        checks.append(_check(expectations[check_id], tally_cells(check_id, cell_names), built_in=False))
+        checks.append(_combine_cells(expectations[check_id], tally_cells(check_id, cell_names), built_in=False))
 
     # Where the file lists a guarantee as an expectation, that expectation replaces it.
     for check_id, cells_by_need in _group_guarantees(runs_by_cell, strict=strict).items():
         for needed in sorted(cells_by_need, reverse=True):
             results = tally_cells(check_id, cells_by_need[needed])
-            checks.append(_check(Asked(check_id, needed), results, built_in=True))
+            checks.append(_combine_cells(Asked(check_id, needed), results, built_in=True))
     return tuple(checks)
 
 
@@ -132,12 +132,12 @@ def _group_guarantees(
         for run in runs.values():
             for finding in run.findings:
                 if finding.built_in:
-                    needed = is_needed(finding.severity, strict=strict)
+                    needed = decides_verdict(finding.severity, strict=strict)
                     guarantees.setdefault(finding.id, {}).setdefault(needed, {})[cell] = None
     return guarantees
 
 
-def word_of_cell(checks: Iterable[Check], cell: str) -> VerdictWord:
+def judge_cell(checks: Iterable[Check], cell: str) -> VerdictWord:
     """Return the verdict on everything that must hold in this cell."""
     has_checks = False
     verdicts: list[VerdictWord] = []
@@ -151,26 +151,32 @@ def word_of_cell(checks: Iterable[Check], cell: str) -> VerdictWord:
 
     if not has_checks:
         return "nothing-to-judge"
-    return worst(verdicts) if verdicts else "not-tested"
+    return find_worst_verdict(verdicts) if verdicts else "not-tested"
 
 
-def needed_in(run: FinishedRun, expectations: Iterable[Asked], *, strict: bool = False) -> tuple[Finding, ...]:
+def list_required_findings(
+    run: FinishedRun, expectations: Iterable[Asked], *, strict: bool = False
+) -> tuple[Finding, ...]:
     """List a run's findings for the checks that must hold in every run."""
     is_required = {expectation.id: expectation.needed and expectation.runs.is_all for expectation in expectations}
     return tuple(
-        finding for finding in run.findings if is_required.get(finding.id, is_needed(finding.severity, strict=strict))
+        finding
+        for finding in run.findings
+        if is_required.get(finding.id, decides_verdict(finding.severity, strict=strict))
     )
 
 
-def word_of_run(run: FinishedRun, expectations: Iterable[Asked], *, strict: bool = False) -> Word:
+def judge_run(run: FinishedRun, expectations: Iterable[Asked], *, strict: bool = False) -> Word:
     """Return the verdict of one run on everything that must hold in every run."""
-    verdicts = [finding.word for finding in needed_in(run, expectations, strict=strict) if not finding.is_idle]
+    verdicts = [
+        finding.word for finding in list_required_findings(run, expectations, strict=strict) if not finding.is_idle
+    ]
     if "does-not-hold" in verdicts:
         return "does-not-hold"
     return "holds" if verdicts and "not-tested" not in verdicts else "not-tested"
 
 
-def worst(verdicts: Iterable[VerdictWord]) -> VerdictWord:
+def find_worst_verdict(verdicts: Iterable[VerdictWord]) -> VerdictWord:
     """Find the worst of several verdicts; `nothing-to-judge` if there are none."""
     distinct_verdicts = set(verdicts)
     return next((verdict for verdict in _WORST_FIRST if verdict in distinct_verdicts), "nothing-to-judge")
@@ -212,11 +218,11 @@ def _classify(finding: Finding | None) -> str:
     return {"holds": "held", "does-not-hold": "broke", "not-tested": "untested"}[finding.word]
 
 
-def _check(expectation: Asked, results: tuple[InCell, ...], *, built_in: bool) -> Check:
+def _combine_cells(expectation: Asked, results: tuple[InCell, ...], *, built_in: bool) -> Check:
     """Combine the results of one check in its cells. If it need not hold in every run, all cells share one verdict."""
     verdict: Word
     if expectation.runs.is_all:
-        worst_verdict = worst(result.word for result in results if not result.is_idle)
+        worst_verdict = find_worst_verdict(result.word for result in results if not result.is_idle)
         verdict = "not-tested" if worst_verdict == "nothing-to-judge" else worst_verdict
     else:
         verdict = _judge_run_count(expectation.runs, results)

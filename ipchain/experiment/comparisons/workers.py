@@ -15,16 +15,16 @@ from typing import Final, TypeVar, cast
 from msgspec import Struct
 
 from ipchain.errors import ComputerError, IpchainError
-from ipchain.experiment.comparisons.comparison_run import Task, do
+from ipchain.experiment.comparisons.comparison_run import Task, run_task
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.processes import Processes, picklable
+from ipchain.experiment.processes import Processes, make_picklable
 from ipchain.structs import replaceable
 
 CONNECT_WITHIN_S: Final = 15
 """The timeout for connecting to a Dask scheduler."""
 
-Given = TypeVar("Given")
-Made = TypeVar("Made")
+Input = TypeVar("Input")
+Output = TypeVar("Output")
 
 
 @replaceable
@@ -40,7 +40,7 @@ class WorkerPool(Struct, frozen=True):
         return self.jobs or os.cpu_count() or 1
 
 
-Answer = tuple[Task, FinishedRun | IpchainError]
+TaskResult = tuple[Task, FinishedRun | IpchainError]
 """A task with its run, or with the error that prevented it."""
 
 
@@ -68,7 +68,7 @@ class StartGate:
             yield task
 
 
-def answers(
+def run_tasks(
     tasks: Iterable[Task], pool: WorkerPool, gate: StartGate
 ) -> Generator[tuple[Task, FinishedRun], None, None]:
     """Yield each task with its run as soon as that is ready. Closing the generator cancels the running tasks.
@@ -88,13 +88,13 @@ def answers(
             yield task, run
 
 
-def each(function: Callable[[Given], Made], inputs: Sequence[Given], pool: WorkerPool) -> Iterator[Made]:
+def map_in_parallel(function: Callable[[Input], Output], inputs: Sequence[Input], pool: WorkerPool) -> Iterator[Output]:
     """Map a function over the inputs on local processes, lazily and in order. Raises ComputerError if a worker dies."""
     with Processes(function, pool.processes) as workers:
         yield from workers.map(inputs)
 
 
-def _run_locally(tasks: Iterator[Task], processes: int) -> Generator[Answer, None, None]:
+def _run_locally(tasks: Iterator[Task], processes: int) -> Generator[TaskResult, None, None]:
     if processes == 1:
         yield from map(_try_task, tasks)
         return
@@ -102,7 +102,7 @@ def _run_locally(tasks: Iterator[Task], processes: int) -> Generator[Answer, Non
         yield from (result for _, result in workers.unordered(tasks))
 
 
-def _run_on_cluster(tasks: Iterator[Task], scheduler: str) -> Generator[Answer, None, None]:
+def _run_on_cluster(tasks: Iterator[Task], scheduler: str) -> Generator[TaskResult, None, None]:
     try:
         distributed = import_module("dask.distributed")
     except ImportError as error:
@@ -123,15 +123,15 @@ def _run_on_cluster(tasks: Iterator[Task], scheduler: str) -> Generator[Answer, 
         with parallel_config(backend="dask", n_jobs=-1):
             # One task at a time for each worker: queued tasks could not be cancelled at the deadline.
             parallel = Parallel(return_as="generator_unordered", batch_size=1, pre_dispatch=thread_count)
-            with _cancelling(parallel(delayed(_try_task)(task) for task in tasks)) as results:
+            with _cancel_on_exit(parallel(delayed(_try_task)(task) for task in tasks)) as results:
                 for result in results:  # noqa: UP028 - `yield from` would close `results` before `_cancel_on_exit` can
                     yield result
 
 
 @contextmanager
-def _cancelling(parallel_output: object) -> Iterator[Generator[Answer, None, None]]:
+def _cancel_on_exit(parallel_output: object) -> Iterator[Generator[TaskResult, None, None]]:
     """Yield the generator that `Parallel` returns, although it is typed as a list. Cancel its tasks on exit."""
-    results = cast("Generator[Answer, None, None]", parallel_output)
+    results = cast("Generator[TaskResult, None, None]", parallel_output)
     try:
         yield results
     finally:
@@ -141,9 +141,9 @@ def _cancelling(parallel_output: object) -> Iterator[Generator[Answer, None, Non
             results.close()
 
 
-def _try_task(task: Task) -> Answer:
+def _try_task(task: Task) -> TaskResult:
     """Run a task in a worker. An error is returned in a picklable form, because not every error can be pickled."""
     try:
-        return task, do(task)
+        return task, run_task(task)
     except Exception as error:  # noqa: BLE001 - the parent raises it
-        return task, picklable(error)
+        return task, make_picklable(error)

@@ -4,13 +4,13 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from ipchain.checkers.entries import imported_by
-from ipchain.ledger.transaction import transaction_of
+from ipchain.checkers.entries import list_imported_holdings
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.rights.actions import Holding
-from ipchain.rights.importing import part_of
-from ipchain.rights.law import office_law
+from ipchain.rights.importing import build_imported_part
+from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.parts import as_of
+from ipchain.rights.parts import advance_part
 from ipchain.scenario.model import Scenario
 from ipchain.trace import EntryExecuted
 
@@ -30,15 +30,19 @@ class ImportedRights:
             return []
         if event.entry not in self._holdings_by_entry:
             self._holdings_by_entry[event.entry] = [
-                holding for holding in imported_by(event) if holding.right in self._named_rights
+                holding for holding in list_imported_holdings(event) if holding.right in self._named_rights
             ]
         return [self._build_entry(event, holding) for holding in self._holdings_by_entry[event.entry]]
 
     def _build_entry(self, event: EntryExecuted, holding: Holding) -> EntryExecuted:
         """Copy the import's event for one right, with that right's state and owners on the day of the import."""
         self.holdings[holding.right, event.signer] = holding
-        day = date.fromordinal(transaction_of(event.body).legal_date)
-        law = office_law(self._profiles[event.signer]).kinds.get(Kind(holding.kind))
-        state = as_of(part_of(holding, event.signer, law, day), day).state.value if law else holding.state
+        day = date.fromordinal(decode_transaction(event.body).legal_date)
+        law = build_office_law(self._profiles[event.signer]).kinds.get(Kind(holding.kind))
+        state = (
+            advance_part(build_imported_part(holding, event.signer, law, day), day).state.value
+            if law
+            else holding.state
+        )
         owners = tuple((owner, 1, len(holding.owners)) for owner in holding.owners)
         return replace(event, right=holding.right, kind=holding.kind, status_after=state, owners=owners)

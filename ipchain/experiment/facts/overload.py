@@ -18,12 +18,12 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Window
 from ipchain.metrics.requests import Requests
 from ipchain.names import SECOND, Micros
-from ipchain.scenario.checking.limits import at_most_a_second
+from ipchain.scenario.checking.limits import compute_max_throughput
 
-SHORTEST_US: Final[Micros] = 5 * SECOND
+MIN_OVERLOAD_US: Final[Micros] = 5 * SECOND
 """A queue that stops growing sooner than this indicates only a burst."""
 
-LATER_US: Final[Micros] = 2 * SECOND
+MIN_WAIT_GROWTH_US: Final[Micros] = 2 * SECOND
 """How much the wait must have grown. A rising rate alone lengthens the queue, but not the wait."""
 
 
@@ -45,7 +45,7 @@ class Overload(Struct, frozen=True):
         return count * SECOND / (self.until_us - self.since_us)
 
 
-def overload_of(run: RunFacts, requests: Requests) -> Overload | None:
+def find_overload(run: RunFacts, requests: Requests) -> Overload | None:
     """Find the period in which the queue grew most.
 
     Return None if random variation or a fault explains the growth, or if the queue drained afterwards.
@@ -58,7 +58,7 @@ def overload_of(run: RunFacts, requests: Requests) -> Overload | None:
     overloads = [overload for overload in candidates if overload is not None]
 
     # A fault is no explanation if the load exceeds even what full blocks can hold.
-    max_rate = at_most_a_second(run.scenario) if run.faults else None
+    max_rate = compute_max_throughput(run.scenario) if run.faults else None
     if max_rate:
         overall = queue.find_overload((0, run.end_us))
         if overall is not None and _exceeds_rate(overall, max_rate):
@@ -100,7 +100,7 @@ class _Queue:
         self._waits = [wait_us for _, wait_us in executions]
         self._normal_wait_us = run.scenario.consensus.settings.block_interval_us + min(self._waits, default=0)
         """Roughly the longest wait of a request that fits into the next block."""
-        self._long_wait_us = self._normal_wait_us + LATER_US
+        self._long_wait_us = self._normal_wait_us + MIN_WAIT_GROWTH_US
 
     def _count_queued(self, moment: Micros) -> int:
         return bisect_right(self._due_times, moment) - bisect_right(self._execution_times, moment)
@@ -141,7 +141,7 @@ class _Queue:
         if is_growing:  # the longest wait is then that of an unfinished request
             longest_wait_us = max(longest_wait_us, self._end_us - self._due_times[-unfinished])
 
-        is_burst = not is_growing and peak_us - since_us < SHORTEST_US
+        is_burst = not is_growing and peak_us - since_us < MIN_OVERLOAD_US
         if is_burst or not _is_significantly_more(offered, finished):
             return None
         has_drained = min(self._count_queued(last_block_us), unfinished) <= peak_length // 10

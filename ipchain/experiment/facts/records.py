@@ -4,7 +4,7 @@ from datetime import date
 
 from msgspec import Struct, field
 
-from ipchain.governance.settings import settings_in
+from ipchain.governance.settings import parse_settings_change
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.sections.faults import Fault, Partition
 from ipchain.trace import DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
@@ -104,7 +104,7 @@ class Motion(Struct):
     @property
     def named_block(self) -> Height:
         """The block from which the motion asks a change of settings to apply; 0 if it names none."""
-        change = settings_in(self.opened.concerns)
+        change = parse_settings_change(self.opened.concerns)
         return change.from_block if change else 0
 
     @property

@@ -15,47 +15,41 @@ from functools import cached_property
 from operator import itemgetter
 from typing import Any, Final, TypeVar
 
-from ipchain.checkers.consensus.lost_votes import LostVote, lost_votes
-from ipchain.checkers.governance.each_ledger import events_of_ledger
+from ipchain.checkers.consensus.lost_votes import LostVote, find_lost_votes
+from ipchain.checkers.governance.each_ledger import select_ledger_events
 from ipchain.checkers.governance.held_blocks import HeldBlocks
 from ipchain.checkers.verdict import Verdict
 from ipchain.experiment.facts.imported import ImportedRights
 from ipchain.experiment.facts.joined_law import JoinedLaw
-from ipchain.experiment.facts.records import Ballot as Ballot  # noqa: PLC0414 - moved
-from ipchain.experiment.facts.records import Executed as Executed  # noqa: PLC0414 - moved
-from ipchain.experiment.facts.records import FaultSpan as FaultSpan  # noqa: PLC0414 - moved
-from ipchain.experiment.facts.records import Heights
-from ipchain.experiment.facts.records import Motion as Motion  # noqa: PLC0414 - moved
-from ipchain.experiment.facts.records import Request as Request  # noqa: PLC0414 - moved
-from ipchain.experiment.facts.records import StepResult as StepResult  # noqa: PLC0414 - moved
+from ipchain.experiment.facts.records import Ballot, Executed, FaultSpan, Heights, Motion, Request, StepResult
 from ipchain.experiment.facts.run_law import RunLaw
-from ipchain.experiment.facts.run_registers import RunRegisters, of_several_ledgers, run_registers
-from ipchain.experiment.facts.split import Split, split_after_refounding, split_of
+from ipchain.experiment.facts.run_registers import RunRegisters, merge_registers, replay_run_registers
+from ipchain.experiment.facts.split import Split, find_split, find_split_after_refounding
 from ipchain.experiment.runner import Result
-from ipchain.metrics.coexisting_marks import Coexisting, coexisting_marks
-from ipchain.metrics.concentration import time_led_us
-from ipchain.metrics.crossed import Crossing, NewsWindow
-from ipchain.metrics.deals import Deals, DealSeen
+from ipchain.metrics.coexisting_marks import Coexisting, find_coexisting_marks
+from ipchain.metrics.concentration import sum_time_led_us
+from ipchain.metrics.crossed import CrossedEntry, NewsWindow
+from ipchain.metrics.deals import Deals, DealStatus
 from ipchain.metrics.flaws import Flaws
 from ipchain.metrics.leadership import Leadership
-from ipchain.metrics.legal_calendar import LegalCalendar, legal_calendar
-from ipchain.metrics.metric import Fold, Window, reader_of
+from ipchain.metrics.legal_calendar import LegalCalendar, build_legal_calendar
+from ipchain.metrics.metric import Fold, Window, build_fold_reader
 from ipchain.metrics.motions import Motion as MeasuredMotion
 from ipchain.metrics.motions import Motions
 from ipchain.metrics.packets import Journey, Journeys
-from ipchain.metrics.priority import PriorityClaim, priority_claims
-from ipchain.metrics.replayed_registers import WATCHED
+from ipchain.metrics.priority import PriorityClaim, list_priority_claims
+from ipchain.metrics.replayed_registers import REPLAY_EVENT_TYPES
 from ipchain.metrics.requests import TAKES_EFFECT, Requests
-from ipchain.metrics.witness import History
+from ipchain.metrics.witness import LedgerHistory
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.right import Right
-from ipchain.scenario.changes import steps_named_by
-from ipchain.scenario.checking.times import latest_start
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.checking.step_dates import find_latest_start_date
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.sections.expectations import Expectation
-from ipchain.scenario.sections.steps import ENTERS_NOTHING, Recognise, Step
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Recognise, Step
 from ipchain.trace import (
     BallotTaken,
     BlockCommitted,
@@ -88,7 +82,7 @@ from ipchain.trace import (
     Trace,
 )
 from ipchain.trace.events import Lied
-from ipchain.trace.journal import show_in_turn
+from ipchain.trace.journal import feed_readers
 
 E = TypeVar("E", bound=Event)
 F = TypeVar("F", bound=Fold)
@@ -122,7 +116,7 @@ class RunFacts:
         self.profiles = {office.code: office for office in scenario.offices}
         self.files = {office.code: office for office in scenario.whole.offices}
         """The profiles of the offices of all ledgers, because a shared right has parts on other ledgers too."""
-        self.liars = byzantine_offices(scenario)
+        self.liars = find_byzantine_offices(scenario)
         self.honest = tuple(code for code in self.profiles if code not in self.liars)
         self._events: dict[type[Event], Any] = {}
 
@@ -156,15 +150,15 @@ class RunFacts:
         records = (record for part in self.parts.values() for record in part.trace.only(*kinds))
         return sorted(records, key=itemgetter(0))
 
-    def ledger_of(self, step: Step) -> "RunFacts":
+    def find_ledger(self, step: Step) -> "RunFacts":
         """Return the facts of the ledger on which this step runs."""
         return self.parts.get(step.ledger, self)
 
-    def folded(self, fold: F) -> F:
+    def apply_fold(self, fold: F) -> F:
         """Feed the events of all offices to a metric's fold, and return the fold."""
-        kinds, observe = reader_of(fold)
+        kinds, observe = build_fold_reader(fold)
         repeat_kinds = (EntriesRepeated,) if EntryExecuted in kinds else ()
-        show_in_turn(self.trace.only(*kinds, *repeat_kinds), [(kinds, observe)])
+        feed_readers(self.trace.only(*kinds, *repeat_kinds), [(kinds, observe)])
         return fold
 
     @cached_property
@@ -187,7 +181,7 @@ class RunFacts:
     @cached_property
     def calendar(self) -> LegalCalendar:
         """The legal date at each moment of the run."""
-        return legal_calendar(self.scenario.calendar, self.events(CalendarJumped))
+        return build_legal_calendar(self.scenario.calendar, self.events(CalendarJumped))
 
     @cached_property
     def results(self) -> Mapping[str, StepResult]:
@@ -213,7 +207,7 @@ class RunFacts:
 
         return {step: results.get(step) or StepResult(due_times.get(step)) for step in self.steps}
 
-    def steps_on(self, right: str) -> Sequence[Step]:
+    def list_steps_on(self, right: str) -> Sequence[Step]:
         """List the steps that name this right, in the order of the scenario file."""
         return self._steps_by_right.get(right, ())
 
@@ -221,14 +215,14 @@ class RunFacts:
     def _steps_by_right(self) -> Mapping[str, Sequence[Step]]:
         return _group_by(self.steps.values(), lambda step: step.right)
 
-    def steps_naming(self, step: str) -> Sequence[Step]:
+    def list_steps_naming(self, step: str) -> Sequence[Step]:
         """List the steps that refer to the certificate, text, entry or motion of this step."""
         return [referring_step for _, referring_step in self._references_by_step.get(step, ())]
 
     @cached_property
     def _references_by_step(self) -> Mapping[str, Sequence[tuple[str, Step]]]:
         """Pairs of a step's ID and a step that refers to it, grouped by that ID."""
-        references = ((step_id, step) for step in self.steps.values() for step_id in steps_named_by(step))
+        references = ((step_id, step) for step in self.steps.values() for step_id in list_referenced_steps(step))
         return _group_by(references, itemgetter(0))
 
     def outcome(self, step: str) -> str:
@@ -292,7 +286,7 @@ class RunFacts:
         first_executions = {(entry.signer, entry.reference): (at_us, entry) for at_us, entry in self.entries.values()}
         requests: dict[str, Request] = {}
         for _, event in self.events(Requested):
-            if event.verb in ENTERS_NOTHING or event.verb == "vote":
+            if event.verb in VERBS_WITHOUT_ENTRY or event.verb == "vote":
                 continue
 
             key = (event.office, event.request)
@@ -306,11 +300,11 @@ class RunFacts:
             requests.setdefault(event.request, request)
         return requests
 
-    def entered_after(self, moment: Micros) -> int:
+    def count_entries_after(self, moment: Micros) -> int:
         """Count the entries that first took effect after this moment."""
         return sum(at_us > moment and event.outcome in TAKES_EFFECT for at_us, event in self.entries.values())
 
-    def waited(self, request: Request) -> Micros:
+    def measure_wait(self, request: Request) -> Micros:
         """Return how long a request waited for its decision, or until the end of the run if it got none."""
         until_us = self.end_us if request.decided_us is None else request.decided_us
         return max(0, until_us - request.due_us)
@@ -318,7 +312,7 @@ class RunFacts:
     @cached_property
     def timings(self) -> Requests:
         """The requests as the metrics time them: at their own office, and including ballots."""
-        return self.folded(Requests())
+        return self.apply_fold(Requests())
 
     @cached_property
     def journeys(self) -> Sequence[Journey]:
@@ -347,9 +341,9 @@ class RunFacts:
     def split(self) -> Split | None:
         """The fork between honest offices; None if they all held the same ledger, or all rewrote it together."""
         if self.events(Refounded):
-            return split_after_refounding(self.held, self.honest)
+            return find_split_after_refounding(self.held, self.honest)
 
-        split = split_of(self.trace, self.honest)
+        split = find_split(self.trace, self.honest)
         is_joint_rewrite = split is not None and len(split.sides) <= 1 and bool(self.taken_back)
         return None if is_joint_rewrite else split
 
@@ -365,9 +359,9 @@ class RunFacts:
         return {entry.reference: step for step in self.held.refoundings for entry in self.held.lost(step)}
 
     @cached_property
-    def history(self) -> History:
+    def history(self) -> LedgerHistory:
         """The blocks of this single ledger that were rolled back, and what its witness observed."""
-        return self.folded(History(self.scenario.witness))
+        return self.apply_fold(LedgerHistory(self.scenario.witness))
 
     @cached_property
     def taken_back(self) -> Mapping[str, Micros]:
@@ -399,7 +393,7 @@ class RunFacts:
         abandoned_ledgers = {event.continues for _, event in self.events(Refounded)}
         return frozenset(office for office in self.profiles if last_ledgers.get(office, "") in abandoned_ledgers)
 
-    def lies_ahead(self, height: Height) -> bool:
+    def is_future_height(self, height: Height) -> bool:
         """Return whether the ledger has not yet reached the block before this height."""
         return height > 1 and all(block.height + 1 < height for _, block in self.events(BlockCommitted))
 
@@ -441,17 +435,17 @@ class RunFacts:
     @cached_property
     def leadership(self) -> Leadership:
         """Which office was the leader at which time."""
-        return self.folded(Leadership())
+        return self.apply_fold(Leadership())
 
     @cached_property
     def led_us(self) -> Mapping[str, Micros]:
         """How long each office was the leader."""
-        return dict(time_led_us(tuple(self.profiles), self.leadership, self.end_us))
+        return dict(sum_time_led_us(tuple(self.profiles), self.leadership, self.end_us))
 
     @cached_property
     def lost_votes(self) -> tuple[LostVote, ...]:
         """The offices that may have forgotten their consensus votes."""
-        return lost_votes(self.trace.only(KeyChanged, StoreOpened, OfficeStarted))
+        return find_lost_votes(self.trace.only(KeyChanged, StoreOpened, OfficeStarted))
 
     @cached_property
     def keys(self) -> Sequence[tuple[Micros, KeyChanged]]:
@@ -581,7 +575,7 @@ class RunFacts:
             self.scenario, self._longest_copy(), self._day or self.calendar.on(self.end_us), self._flaws_by_reference
         )
 
-    def copy_at(self, moment: Micros) -> RunLaw:
+    def replay_copy_at(self, moment: Micros) -> RunLaw:
         """Return `copy` as it stood just before the first rollback after this moment, or at the end if none follows."""
         rollback_us = min((at_us for at_us in self.taken_back.values() if at_us > moment), default=None)
         if rollback_us is None:
@@ -597,10 +591,14 @@ class RunFacts:
         """
         if refoundings := self.held.refoundings:
             last_refounding = list(refoundings)[-1]
-            all_records = self._list_trusted_events(*WATCHED, OfficeStarted, Refounded)
-            return [record for record in events_of_ledger(all_records, last_refounding) if type(record[1]) in WATCHED]
+            all_records = self._list_trusted_events(*REPLAY_EVENT_TYPES, OfficeStarted, Refounded)
+            return [
+                record
+                for record in select_ledger_events(all_records, last_refounding)
+                if type(record[1]) in REPLAY_EVENT_TYPES
+            ]
 
-        records = self._list_trusted_events(*WATCHED)
+        records = self._list_trusted_events(*REPLAY_EVENT_TYPES)
         if self.taken_back:
             cutoff_us = self.end_us + 1 if until_us is None else until_us
             records = list(self.history.standing(records, cutoff_us))
@@ -614,8 +612,8 @@ class RunFacts:
     def registers(self) -> RunRegisters:
         """Every right in every register at the end of the run. Each office's register comes from its own ledger."""
         if not self.parts:
-            return run_registers(self.scenario, self._longest_copy(), self.calendar.on(self.end_us))
-        return of_several_ledgers([part.registers for part in self.parts.values()])
+            return replay_run_registers(self.scenario, self._longest_copy(), self.calendar.on(self.end_us))
+        return merge_registers([part.registers for part in self.parts.values()])
 
     @cached_property
     def day(self) -> date:
@@ -648,7 +646,7 @@ class RunFacts:
         return NewsWindow(self.scenario, self.trace.compact)
 
     @cached_property
-    def crossed(self) -> Mapping[str, Crossing]:
+    def crossed(self) -> Mapping[str, CrossedEntry]:
         """The steps that would have had another outcome on a single ledger, in the order of their entries."""
         if not self.parts:
             return {}
@@ -668,7 +666,7 @@ class RunFacts:
         may_have_flaws = has_forgery or self.contested or self.motions or crossed
         if not may_have_flaws:
             return {}
-        return self.folded(Flaws(self.scenario.steps, self.scenario.law)).by_step(crossed)
+        return self.apply_fold(Flaws(self.scenario.steps, self.scenario.law)).by_step(crossed)
 
     def _merge_flaws_of_ledgers(self) -> dict[str, str]:
         """Collect the flaws of all ledgers. A recognition inherits the flaw of the step that it recognises."""
@@ -704,10 +702,10 @@ class RunFacts:
         return senders
 
     @cached_property
-    def deals(self) -> tuple[DealSeen, ...]:
+    def deals(self) -> tuple[DealStatus, ...]:
         """The deals, in the order of the scenario file."""
         ledgers = self.parts.values() or (self,)
-        return tuple(deal for facts in ledgers for deal in facts.folded(Deals()).all())
+        return tuple(deal for facts in ledgers for deal in facts.apply_fold(Deals()).all())
 
     @cached_property
     def claims(self) -> tuple[PriorityClaim, ...]:
@@ -719,14 +717,16 @@ class RunFacts:
         if not any(filing.priority_of for filing in self.names.filings.values()):
             return ()
         laws = {office.code: office.legal for office in self.scenario.offices}
-        return priority_claims(self.trace.only(BlockCommitted, EntryExecuted), latest_start(self.scenario), laws)
+        return list_priority_claims(
+            self.trace.only(BlockCommitted, EntryExecuted), find_latest_start_date(self.scenario), laws
+        )
 
     @cached_property
     def identical_marks(self) -> Coexisting:
         """Marks of different owners with the same words and a common class in one register, at the end of the run."""
         if self.parts:
             return tuple(pair for part in self.parts.values() for pair in part.identical_marks)
-        return coexisting_marks(self.scenario, self.trace.compact)
+        return find_coexisting_marks(self.scenario, self.trace.compact)
 
 
 def _truncate_after(result: Result, day: date) -> Result:

@@ -15,17 +15,17 @@ from msgspec import Struct
 
 from ipchain.checkers.verdict import TimedEvent
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.metrics.replayed_registers import replay
+from ipchain.metrics.replayed_registers import prepare_replay
 from ipchain.names import Height, OfficeId, RightId
 from ipchain.rights.accounts import Account
-from ipchain.rights.certificates import why_outdated
-from ipchain.rights.entry_reader import read
+from ipchain.rights.certificates import find_outdated_reason
+from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.receipt import Receipt
-from ipchain.rights.right import Right, licensees_of
-from ipchain.scenario.checking.times import latest_start
+from ipchain.rights.right import Right, list_licensees
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import neighbours_of
-from ipchain.scenario_driver.end_state import effect_shown, items_shown, life_shown
+from ipchain.scenario.parts import build_neighbours
+from ipchain.scenario_driver.register_events import build_effect_event, build_items_event, build_life_cycle_event
 from ipchain.trace import EffectShown, EntryExecuted, ItemsShown, LifeShown
 
 
@@ -55,8 +55,12 @@ class RunLaw:
 
         profiles = {office.code: office.legal for office in scenario.offices}
         needs_replay = self._named_rights or any(step.is_deposit for step in scenario.steps)
-        replayed = replay(
-            records if needs_replay else (), profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario)
+        replayed = prepare_replay(
+            records if needs_replay else (),
+            profiles,
+            find_latest_start_date(scenario),
+            scenario.courts,
+            build_neighbours(scenario),
         )
         if self._named_rights and scenario.load:
             replayed.keep_only(self._named_rights)
@@ -110,14 +114,14 @@ class RunLaw:
             return
         for office in self.offices:
             views = self._registers.effects(office, self.day, self._flaws)
-            yield from (effect_shown(view) for view in views if view.right in self.rights)
+            yield from (build_effect_event(view) for view in views if view.right in self.rights)
 
     def lives(self, right: str) -> list[LifeShown]:
         """List the life cycle of a right in each register that has it."""
         if right not in self.rights:
             return []
         lives = (self._registers.life(RightId(right), office, self.day) for office in sorted(self.offices))
-        return [life_shown(life) for life in lives if life is not None]
+        return [build_life_cycle_event(life) for life in lives if life is not None]
 
     def items(self, right: str) -> ItemsShown | None:
         """Return the items registered on a right, such as challenges and interests; None under a law before 2027-01."""
@@ -126,7 +130,7 @@ class RunLaw:
         view = self._registers.view(RightId(right), self.day)
         if view is None or not view.classes:
             return None
-        return items_shown(self.offices[0], view)
+        return build_items_event(self.offices[0], view)
 
     def accounts(self, right: str) -> list[Account]:
         """List what is due on a right in each register of this ledger."""
@@ -142,7 +146,7 @@ class RunLaw:
 
     def licensees(self, right: str) -> tuple[str, ...]:
         """List the parties with a licence in force."""
-        return licensees_of(self.rights[right], self.day)
+        return list_licensees(self.rights[right], self.day)
 
     def history(self, right: str, height: Height) -> Sequence[Change]:
         """List the changes of a right up to this ledger height."""
@@ -166,8 +170,8 @@ class RunLaw:
         def find_reason(latest: Change, on: date) -> str:
             positions_so_far = (position for position in title_positions if position <= len(latest.after.history))
             retitled = max(positions_so_far, default=0)
-            action = read(transaction).action
-            return why_outdated(
+            action = parse_entry(transaction).action
+            return find_outdated_reason(
                 latest.after, issuer, transaction.digest, action, entered_on=certified.day, retitled=retitled, on=on
             )
 

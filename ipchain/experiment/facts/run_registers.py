@@ -6,11 +6,11 @@ from datetime import date
 from typing import NamedTuple
 
 from ipchain.checkers.verdict import TimedEvent
-from ipchain.metrics.replayed_registers import replay
+from ipchain.metrics.replayed_registers import prepare_replay
 from ipchain.rights.extracts import Extract
-from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import neighbours_of
+from ipchain.scenario.parts import build_neighbours
 
 
 class RunRegisters(NamedTuple):
@@ -25,10 +25,12 @@ class RunRegisters(NamedTuple):
     unknown: tuple[str, ...]
 
 
-def run_registers(scenario: Scenario, records: Sequence[TimedEvent], day: date) -> RunRegisters:
+def replay_run_registers(scenario: Scenario, records: Sequence[TimedEvent], day: date) -> RunRegisters:
     """Replay one ledger, and extract its registers as of `day`, or as of the ledger's own date if that is later."""
     profiles = {office.code: office.legal for office in scenario.offices}
-    replayed = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
+    replayed = prepare_replay(
+        records, profiles, find_latest_start_date(scenario), scenario.courts, build_neighbours(scenario)
+    )
     deque(replayed, maxlen=0)  # iterating executes the entries
 
     day = max(day, replayed.registers.today)
@@ -38,7 +40,7 @@ def run_registers(scenario: Scenario, records: Sequence[TimedEvent], day: date) 
     return RunRegisters(day, extracts, names, tuple(sorted(replayed.judged_otherwise)))
 
 
-def of_several_ledgers(ledgers: Sequence[RunRegisters]) -> RunRegisters:
+def merge_registers(ledgers: Sequence[RunRegisters]) -> RunRegisters:
     """Merge the registers of several ledgers.
 
     If an office has a right on more than one ledger, keep the extract of the ledger with the title, or else the first.

@@ -36,7 +36,7 @@ _HEAD_EVENTS = (BlockCommitted, OfficeStarted, LedgerShown)
 """The events that reveal the head of an office's ledger."""
 
 
-def split_of(trace: Trace, honest: Sequence[OfficeId]) -> Split | None:
+def find_split(trace: Trace, honest: Sequence[OfficeId]) -> Split | None:
     """Find the first fork in a run; None if all honest offices held the same ledger.
 
     This reads only the trace, so it does not depend on which checks the scenario enables.
@@ -71,7 +71,7 @@ def split_of(trace: Trace, honest: Sequence[OfficeId]) -> Split | None:
     return Split(*fork, _find_sides(ordered_heads, blocks))
 
 
-def split_after_refounding(held_blocks: HeldBlocks, honest: Sequence[OfficeId]) -> Split | None:
+def find_split_after_refounding(held_blocks: HeldBlocks, honest: Sequence[OfficeId]) -> Split | None:
     """Find the fork in a run with refoundings, or None. Offices that stayed on an abandoned ledger are no fork."""
     fork = held_blocks.fork
     if fork is None:

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.facts.run_facts import Request, RunFacts
+from ipchain.experiment.facts.records import Request
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import SECOND, Micros
 
 STALL_US: Final = 30 * SECOND
@@ -21,11 +22,11 @@ def has_stalled(run: RunFacts) -> bool:
     """
     if _find_last_entry_us(run) > run.end_us - STALL_US:
         return False
-    waiting = undecided(run)
+    waiting = list_undecided_requests(run)
     return bool(waiting) and has_stopped(run, waiting) and not _are_only_faulty_offices_waiting(run, waiting)
 
 
-def undecided(run: RunFacts) -> Sequence[Request]:
+def list_undecided_requests(run: RunFacts) -> Sequence[Request]:
     """List the requests at honest offices that had waited too long when the run ended, the oldest first."""
     return [
         request
@@ -33,7 +34,7 @@ def undecided(run: RunFacts) -> Sequence[Request]:
         if request.decided_us is None
         and request.office in run.honest
         and request.office not in run.left_out
-        and run.waited(request) >= STALL_US + run.profiles[request.office].review_us
+        and run.measure_wait(request) >= STALL_US + run.profiles[request.office].review_us
     ]
 
 

@@ -21,20 +21,20 @@ from msgspec import Struct
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message
 from ipchain.experiment.validation.decisions import decisions
-from ipchain.experiment.validation.failing_leader import until_the_next_decision
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, between, near
+from ipchain.experiment.validation.failing_leader import weigh_messages_until_decision
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between, compare_near
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.portable_math import ln
 
-NORMAL: Final = {"pbft": (2, 0.1), "tendermint": (2, 0.1), "hotstuff": (1, 0.1)}
+NORMAL_CASE_EXPONENTS: Final = {"pbft": (2, 0.1), "tendermint": (2, 0.1), "hotstuff": (1, 0.1)}
 """The published exponent under a correct leader, and the tolerance."""
 
-FAILURE: Final = {"pbft": (3, 0.2), "hotstuff": (1, 0.1)}
+LEADER_FAILURE_EXPONENTS: Final = {"pbft": (3, 0.2), "hotstuff": (1, 0.1)}
 """The published exponent after a leader failure, and the tolerance."""
 
-THRESHOLD: Final = frozenset({"hotstuff"})
+THRESHOLD_SIGNATURE_PROTOCOLS: Final = frozenset({"hotstuff"})
 """Protocols whose paper counts a certificate as one signature."""
 
 TIMEOUTS: Final = {"pbft": "view_change_timeout_us", "hotstuff": "pacemaker_timeout_us"}
@@ -47,7 +47,7 @@ _LINKS: Final = Lines(40 * MILLISECOND)
 Weigh = Callable[[Message], int]
 
 
-def authenticators(message: Message, *, threshold: bool) -> int:
+def count_authenticators(message: Message, *, threshold: bool) -> int:
     """Count the signatures in a message, including its sender's. With `threshold`, a certificate counts as one."""
     return 1 + _count_nested_signatures(message, threshold)
 
@@ -69,7 +69,7 @@ def _count_nested_signatures(part: object, threshold: bool) -> int:  # noqa: FBT
     return count
 
 
-def power(sizes: Sequence[int], counts: Sequence[float]) -> float:
+def fit_exponent(sizes: Sequence[int], counts: Sequence[float]) -> float:
     """Fit `count = c * size ** exponent` by least squares on log-log axes, and return the exponent."""
     log_sizes = [ln(size) for size in sizes]
     log_counts = [ln(count) for count in counts]
@@ -79,12 +79,12 @@ def power(sizes: Sequence[int], counts: Sequence[float]) -> float:
     return cross_products / sum((x - mean_x) ** 2 for x in log_sizes)
 
 
-def in_a_decision(model: str, members: int, weigh: Weigh) -> int:
+def weigh_one_decision(model: str, members: int, weigh: Weigh) -> int:
     """Sum the weights of the messages for one decision under a correct leader."""
     return decisions(model, members, _LINKS, 2, weigh=weigh)[1].said.total()
 
 
-def under_the_next(model: str, timeout_us: Micros) -> Micros:
+def measure_next_leader_latency(model: str, timeout_us: Micros) -> Micros:
     """Crash the first leader, and measure the time from the election of its successor to the first decision."""
     cluster = Running(usual(model, **{TIMEOUTS[model]: timeout_us}), 4, _LINKS)
     cluster.crash(0, cluster.places[0])
@@ -96,29 +96,31 @@ def under_the_next(model: str, timeout_us: Micros) -> Micros:
 
 def rerun(_extent: Extent) -> Iterator[Row]:
     """Measure correct leaders, failing leaders and responsiveness. This takes seconds, so a quick run does it all."""
-    for model, (published, tolerance) in NORMAL.items():
+    for model, (published, tolerance) in NORMAL_CASE_EXPONENTS.items():
         if model in MODELS:
-            yield _compare_exponent(f"{model}, correct leader", model, in_a_decision, published, tolerance)
-    for model, (published, tolerance) in FAILURE.items():
-        yield _compare_exponent(f"{model}, leader fails", model, until_the_next_decision, published, tolerance)
+            yield _compare_exponent(f"{model}, correct leader", model, weigh_one_decision, published, tolerance)
+    for model, (published, tolerance) in LEADER_FAILURE_EXPONENTS.items():
+        yield _compare_exponent(f"{model}, leader fails", model, weigh_messages_until_decision, published, tolerance)
     for model in TIMEOUTS:
-        short_timeout_ms = under_the_next(model, 2 * SECOND) / MILLISECOND
-        long_timeout_ms = under_the_next(model, 20 * SECOND) / MILLISECOND
-        yield near(f"{model}, next leader, timeouts ten times as long", short_timeout_ms, long_timeout_ms, "ms", 1)
+        short_timeout_ms = measure_next_leader_latency(model, 2 * SECOND) / MILLISECOND
+        long_timeout_ms = measure_next_leader_latency(model, 20 * SECOND) / MILLISECOND
+        yield compare_near(
+            f"{model}, next leader, timeouts ten times as long", short_timeout_ms, long_timeout_ms, "ms", 1
+        )
 
 
 def _compare_exponent(
     label: str, model: str, count: Callable[[str, int, Weigh], int], published: float, tolerance: float
 ) -> Row:
     def measure_exponent(*, threshold: bool) -> float:
-        weigh = partial(authenticators, threshold=threshold)
-        return power(_SIZES, [count(model, members, weigh) for members in _SIZES])
+        weigh = partial(count_authenticators, threshold=threshold)
+        return fit_exponent(_SIZES, [count(model, members, weigh) for members in _SIZES])
 
-    exponent = measure_exponent(threshold=model in THRESHOLD)
+    exponent = measure_exponent(threshold=model in THRESHOLD_SIGNATURE_PROTOCOLS)
     listed_exponent = measure_exponent(threshold=False)
-    remark = f"signatures listed one by one: {listed_exponent:.2f}" if model in THRESHOLD else ""
+    remark = f"signatures listed one by one: {listed_exponent:.2f}" if model in THRESHOLD_SIGNATURE_PROTOCOLS else ""
     bounds = (published - tolerance, published + tolerance)
-    return between(label, published, exponent, "", bounds, f"+-{tolerance}", remark)
+    return compare_between(label, published, exponent, "", bounds, f"+-{tolerance}", remark)
 
 
 AUTHENTICATORS: Final = Measurement(

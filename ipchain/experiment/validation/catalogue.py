@@ -15,7 +15,7 @@ from ipchain.experiment.validation.raft_lan import RAFT_LAN
 from ipchain.experiment.validation.raft_wan import RAFT_WAN
 from ipchain.experiment.validation.random_lines import RANDOM_LINES
 from ipchain.experiment.validation.resilience import RESILIENCE
-from ipchain.experiment.validation.rows import Extent, Measurement, Rerun, Row, Standing
+from ipchain.experiment.validation.rows import Extent, Measurement, Progress, Rerun, Row
 from ipchain.experiment.validation.saturation import SATURATION
 from ipchain.experiment.validation.small_lies import SMALL_LIES
 from ipchain.experiment.validation.split_votes import SPLIT_VOTES
@@ -46,7 +46,7 @@ MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
 
 
 def rerun(
-    measurement: Measurement, extent: Extent, on_progress: Callable[[Row | Standing], None] = lambda _update: None
+    measurement: Measurement, extent: Extent, on_progress: Callable[[Row | Progress], None] = lambda _update: None
 ) -> Rerun:
     """Reproduce a measurement with fixed seeds, which may take minutes. `on_progress` receives rows and progress."""
     rows: list[Row] = []

@@ -32,10 +32,10 @@ from ipchain.simulation.scheduler import Scheduler, Stop
 from ipchain.simulation.service_queue import Receiver, ServiceQueue
 from ipchain.trace import NEVER
 
-Outward = Commit | Observe | Send | Broadcast
+ExternalEffect = Commit | Observe | Send | Broadcast
 """Externally visible effects."""
 
-Watch = Callable[[Micros, OfficeId, Outward, Sequence[Micros]], None]
+Watch = Callable[[Micros, OfficeId, ExternalEffect, Sequence[Micros]], None]
 """Observes an office's effects, and the arrival times of messages. May raise `Stop`."""
 
 Tamper = Callable[[Micros, OfficeId, OfficeId, Message], Message]
@@ -154,14 +154,14 @@ class CoreWorld:
                     else:
                         self._emit_when_durable(machine, effect)
 
-    def _emit_when_durable(self, machine: Machine, effect: Outward) -> None:
+    def _emit_when_durable(self, machine: Machine, effect: ExternalEffect) -> None:
         def emit_unless_crashed(now: Micros) -> None:
             if machine.core is not None:
                 self._emit(now, machine, effect)
 
         self.scheduler.at(machine.durable_at, emit_unless_crashed)
 
-    def _emit(self, now: Micros, machine: Machine, effect: Outward) -> None:
+    def _emit(self, now: Micros, machine: Machine, effect: ExternalEffect) -> None:
         """Report an effect to `watch`, and put its messages on the network."""
         if isinstance(effect, Commit | Observe):
             self._watch(now, machine.place, effect, ())

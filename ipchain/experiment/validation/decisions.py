@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS, Settings
 from ipchain.consensus.core import Broadcast, Commit, Core, Effect, Message, Send
-from ipchain.experiment.validation.core_simulation import CoreWorld, Outward, WriteTime
+from ipchain.experiment.validation.core_simulation import CoreWorld, ExternalEffect, WriteTime
 from ipchain.experiment.validation.seats import Lines, Papers, Seats, entry, numbers
 from ipchain.names import SECOND, Micros, OfficeId
 
@@ -96,7 +96,7 @@ def decisions(
     cores = {office: seats.core(office, settings, papers=stores[office]) for office in live_offices}
     results = [Decided() for _ in range(count)]
 
-    def watch(now: Micros, office: OfficeId, effect: Outward, arrivals: Sequence[Micros]) -> None:
+    def watch(now: Micros, office: OfficeId, effect: ExternalEffect, arrivals: Sequence[Micros]) -> None:
         if isinstance(effect, Commit):
             stores[office].enter(effect)
             for number in numbers(effect.batch):

@@ -13,7 +13,7 @@ from ipchain.consensus.core import Broadcast, Observe, Record, Send
 from ipchain.consensus.raft.messages import AppendEntries, Entry, HardState, Heartbeat, LogRecord
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.errors import invariant
-from ipchain.experiment.validation.core_simulation import CoreWorld, Outward, WriteTime
+from ipchain.experiment.validation.core_simulation import CoreWorld, ExternalEffect, WriteTime
 from ipchain.experiment.validation.seats import Lines, Seats
 from ipchain.ledger.block import Batch
 from ipchain.names import SECOND, Micros, OfficeId
@@ -25,7 +25,7 @@ TERM: Final = 1
 """The term of all offices when the clock starts, and of all entries in their logs."""
 
 
-Until = Literal["chosen", "heard", "stays"]
+ElectionEnd = Literal["chosen", "heard", "stays"]
 """The point at which an election counts as over.
 
 - `chosen`: a candidate has its majority.
@@ -75,7 +75,7 @@ class Elections:
             block_interval_us=0,
         )
 
-    def hold(self, logs: Mapping[OfficeId, int], until: Until = "stays") -> Election:
+    def hold(self, logs: Mapping[OfficeId, int], until: ElectionEnd = "stays") -> Election:
         """Hold one election. `logs` gives the log length of each live office; the others are down."""
         cores = {
             office: self.seats.core(office, self._settings, _build_disk_records(length))
@@ -95,7 +95,7 @@ class _ElectionObserver:
 
     __slots__ = ("_until", "chosen_at", "heard_at", "is_over", "leader", "term")
 
-    def __init__(self, until: Until) -> None:
+    def __init__(self, until: ElectionEnd) -> None:
         self._until = until
         self.is_over = False
         self.leader: OfficeId | None = None
@@ -103,7 +103,7 @@ class _ElectionObserver:
         self.heard_at: Micros = 0
         self.term = 0
 
-    def __call__(self, now: Micros, office: OfficeId, effect: Outward, arrivals: Sequence[Micros]) -> None:
+    def __call__(self, now: Micros, office: OfficeId, effect: ExternalEffect, arrivals: Sequence[Micros]) -> None:
         if type(effect) is Observe:
             if type(effect.event) is LeaderChosen:
                 self.leader = office
@@ -119,7 +119,7 @@ class _ElectionObserver:
             elif type(message) is Heartbeat:
                 self._stop_if_over("stays")
 
-    def _stop_if_over(self, reached: Until) -> None:
+    def _stop_if_over(self, reached: ElectionEnd) -> None:
         if reached == self._until:
             self.is_over = True
             raise Stop

@@ -14,14 +14,14 @@ _CRASH_US: Final = 2 * SECOND
 _HOURLY_US: Final = 3600 * SECOND
 
 
-def at_a_failure(model: str, members: int) -> int:
+def count_failover_messages(model: str, members: int) -> int:
     """Count the messages of those types that occur only after a leader failure, once per receiver."""
     counts_without_crash = _run_cluster(model, members, crashes=False).said
     counts_with_crash = _run_cluster(model, members, crashes=True).said
     return sum(count for kind, count in counts_with_crash.items() if kind not in counts_without_crash)
 
 
-def until_the_next_decision(model: str, members: int, weigh: Callable[[Message], int]) -> int:
+def weigh_messages_until_decision(model: str, members: int, weigh: Callable[[Message], int]) -> int:
     """Sum the weights of all messages from the crash until the next entry is decided everywhere.
 
     Catch-up requests count. Periodic status messages do not occur, because their interval is set to an hour.

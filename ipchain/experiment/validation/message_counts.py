@@ -10,8 +10,8 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from ipchain.experiment.validation.decisions import decisions, is_here
-from ipchain.experiment.validation.failing_leader import at_a_failure
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, equal
+from ipchain.experiment.validation.failing_leader import count_failover_messages
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND
 
@@ -43,12 +43,14 @@ def rerun(extent: Extent) -> Iterator[Row]:
     for name, by_members in PUBLISHED.items():
         for members, published in by_members.items():
             if is_here(name) and (extent == "whole" or members in _QUICK_SIZES):
-                yield equal(
+                yield compare_equal(
                     f"{name}, {members} offices", published, _measure_marginal_messages(name, members), "messages"
                 )
     for members, published in VIEW_CHANGE.items():
         if extent == "whole" or members in _QUICK_SIZES:
-            yield equal(f"pbft, view change, {members} offices", published, at_a_failure("pbft", members), "messages")
+            yield compare_equal(
+                f"pbft, view change, {members} offices", published, count_failover_messages("pbft", members), "messages"
+            )
 
 
 def _measure_marginal_messages(name: str, members: int) -> int:

@@ -10,13 +10,13 @@ from collections.abc import Iterator, Mapping
 from typing import Final, Literal
 
 from ipchain.experiment.validation.decisions import Decided, decisions, is_here
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, equal
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND
 
-Who = Literal["leader", "everybody"]
+Observer = Literal["leader", "everybody"]
 
-PUBLISHED: Final[Mapping[tuple[str, Who], int]] = {
+PUBLISHED: Final[Mapping[tuple[str, Observer], int]] = {
     ("raft", "leader"): 2,
     ("raft", "everybody"): 3,
     ("pbft", "leader"): 3,
@@ -41,10 +41,10 @@ def rerun(extent: Extent) -> Iterator[Row]:
         for members in sizes:
             decision = decisions(name, members, _LINKS, 1)[0]
             delays = _count_delays(decision, observer, members)
-            yield equal(f"{name}, {members} offices: {observer}", published, delays, "delays")
+            yield compare_equal(f"{name}, {members} offices: {observer}", published, delays, "delays")
 
 
-def _count_delays(decision: Decided, observer: Who, members: int) -> float:
+def _count_delays(decision: Decided, observer: Observer, members: int) -> float:
     """Count the delays until the commit at the leader, which commits first, or at the last replica."""
     assert observer == "leader" or len(decision.after_us) == members, decision
     latencies_us = tuple(decision.after_us.values())

@@ -16,16 +16,16 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from ipchain.experiment.runner import run
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, equal, near
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal, compare_near
 from ipchain.names import MILLISECOND
 from ipchain.scenario.loader import parse
 
 SIZES: Final = {"0/0": (0, 0), "4/0": (4096, 0), "0/4": (0, 4096)}
 """The bytes of argument and result, by the paper's name for the operation."""
-ALONE_MS: Final = {"0/0": 0.82, "4/0": 4.62, "0/4": 4.66}
+UNREPLICATED_MS: Final = {"0/0": 0.82, "4/0": 4.62, "0/4": 4.66}
 REPLICATED_MS: Final = {"0/0": 3.35, "4/0": 14.19, "0/4": 8.01}
 
-LONE: Final = "model: hub, alone: yes"
+UNREPLICATED: Final = "model: hub, alone: yes"
 PBFT: Final = "model: pbft"
 
 _SCENARIO: Final = """\
@@ -69,16 +69,18 @@ class Fit:
         return 8_000_000_000 // self.byte_ns
 
 
-def fitted(alone_ms: Mapping[str, float]) -> Fit:
+def fit_costs(alone_ms: Mapping[str, float]) -> Fit:
     """Fit the costs to the unreplicated times. An empty call is two messages, and 4 kB more give the cost per byte."""
     extra_ms = (alone_ms["4/0"] + alone_ms["0/4"]) / 2 - alone_ms["0/0"]
     byte_ns = round(extra_ms * 1_000_000 / 4096)
     # Our smallest request is a filing, whose bytes take some of that time.
-    bytes_ms = response_ms(LONE, Fit(0, byte_ns), 0, 0)
+    bytes_ms = measure_response_ms(UNREPLICATED, Fit(0, byte_ns), 0, 0)
     return Fit(round((alone_ms["0/0"] - bytes_ms) * MILLISECOND / 2), byte_ns)
 
 
-def response_ms(model: str, fit: Fit, argument_bytes: int, result_bytes: int, *, pays_relay: bool = False) -> float:
+def measure_response_ms(
+    model: str, fit: Fit, argument_bytes: int, result_bytes: int, *, pays_relay: bool = False
+) -> float:
     """Run the benchmark, and return the client's median response time."""
     relay = "" if pays_relay else "receive: 0 ns, receive_byte: 0 ns"
     text = _SCENARIO.format(model=model, fit=fit, relay=relay, argument_bytes=argument_bytes, result_bytes=result_bytes)
@@ -90,24 +92,26 @@ def response_ms(model: str, fit: Fit, argument_bytes: int, result_bytes: int, *,
 
 def rerun(_extent: Extent) -> Iterator[Row]:
     """Check the fit, then the times under PBFT, and then their order and ratio."""
-    fit = fitted(ALONE_MS)
-    single_ms = {name: response_ms(LONE, fit, *sizes) for name, sizes in SIZES.items()}
-    pbft_ms = {name: response_ms(PBFT, fit, *sizes) for name, sizes in SIZES.items()}
+    fit = fit_costs(UNREPLICATED_MS)
+    single_ms = {name: measure_response_ms(UNREPLICATED, fit, *sizes) for name, sizes in SIZES.items()}
+    pbft_ms = {name: measure_response_ms(PBFT, fit, *sizes) for name, sizes in SIZES.items()}
 
     for name in SIZES:
-        yield near(f"{name}, lone server (fitted)", ALONE_MS[name], single_ms[name], "ms", 5)
+        yield compare_near(f"{name}, lone server (fitted)", UNREPLICATED_MS[name], single_ms[name], "ms", 5)
     for name, sizes in SIZES.items():
-        remark = f"{response_ms(PBFT, fit, *sizes, pays_relay=True):.2f} ms if relaying the request costs too"
-        yield replace(near(f"{name}, PBFT", REPLICATED_MS[name], pbft_ms[name], "ms", 25), remark=remark)
+        remark = f"{measure_response_ms(PBFT, fit, *sizes, pays_relay=True):.2f} ms if relaying the request costs too"
+        yield replace(compare_near(f"{name}, PBFT", REPLICATED_MS[name], pbft_ms[name], "ms", 25), remark=remark)
 
-    yield equal("by time", _format_ranking(REPLICATED_MS.__getitem__), _format_ranking(pbft_ms.__getitem__))
-    yield equal(
+    yield compare_equal("by time", _format_ranking(REPLICATED_MS.__getitem__), _format_ranking(pbft_ms.__getitem__))
+    yield compare_equal(
         "by overhead",
-        _format_ranking(lambda name: REPLICATED_MS[name] / ALONE_MS[name]),
+        _format_ranking(lambda name: REPLICATED_MS[name] / UNREPLICATED_MS[name]),
         _format_ranking(lambda name: pbft_ms[name] / single_ms[name]),
     )
     published_ratio = _compute_request_to_reply_cost(REPLICATED_MS)
-    yield near("cost of 4 kB, request over reply", published_ratio, _compute_request_to_reply_cost(pbft_ms), "", 25)
+    yield compare_near(
+        "cost of 4 kB, request over reply", published_ratio, _compute_request_to_reply_cost(pbft_ms), "", 25
+    )
 
 
 def _format_ranking(sort_key: Callable[[str], float]) -> str:

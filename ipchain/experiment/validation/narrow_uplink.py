@@ -11,28 +11,28 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.generated_scenarios import office_codes
-from ipchain.experiment.validation.authenticators import power
+from ipchain.experiment.generated_scenarios import generate_office_codes
+from ipchain.experiment.validation.authenticators import fit_exponent
 from ipchain.experiment.validation.decisions import quiet
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, between
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between
 from ipchain.experiment.validation.running import Running
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND
 
-STARS: Final = ("raft", "hotstuff")
+STAR_PROTOCOLS: Final = ("raft", "hotstuff")
 """Protocols in which the leader sends most of the data."""
 
 UPLINK_BPS: Final = 25_000_000
-MOST: Final = UPLINK_BPS / 8 / 127 / 32
+MAX_ENTRIES_PER_SECOND: Final = UPLINK_BPS / 8 / 127 / 32
 """The upper bound on entries of 32 bytes that the leader of 128 offices can send per second."""
 
 _SIZES: Final = {"whole": (4, 8, 16, 32, 64, 128), "quick": (4, 8, 16)}
 _BLOCKS: Final = 12
 
 
-def per_second(model: str, members: int, entry_bytes: int, block_size: int) -> float:
+def measure_throughput(model: str, members: int, entry_bytes: int, block_size: int) -> float:
     """Measure the entries decided per second under a saturated leader, ignoring the first few blocks."""
-    leader = office_codes(1)[0]
+    leader = generate_office_codes(1)[0]
     links = Lines(1 * MILLISECOND, uplink_bps=UPLINK_BPS)
     cluster = Running(quiet(model, leader, block_size=block_size), members, links, entry_bytes=entry_bytes)
     for number in range(1, _BLOCKS * block_size + 1):
@@ -48,14 +48,21 @@ def per_second(model: str, members: int, entry_bytes: int, block_size: int) -> f
 def rerun(extent: Extent) -> Iterator[Row]:
     """Check how throughput falls with the cluster size, and then that it stays below the bound."""
     sizes = _SIZES[extent]
-    for model in STARS:
+    for model in STAR_PROTOCOLS:
         if model in MODELS:
-            throughputs = [per_second(model, members, 1000, 100) for members in sizes]
-            exponent = power([members - 1 for members in sizes], throughputs)
-            yield between(f"{model}, as power of n - 1", -1, exponent, "", (-1.05, -0.95), "+-0.05")
+            throughputs = [measure_throughput(model, members, 1000, 100) for members in sizes]
+            exponent = fit_exponent([members - 1 for members in sizes], throughputs)
+            yield compare_between(f"{model}, as power of n - 1", -1, exponent, "", (-1.05, -0.95), "+-0.05")
     if extent == "whole":
-        throughput = per_second("hotstuff", 128, 32, 500)
-        yield between("hotstuff, 128 offices, 32 bytes", MOST, throughput, "/ s", (0, MOST), "at most")
+        throughput = measure_throughput("hotstuff", 128, 32, 500)
+        yield compare_between(
+            "hotstuff, 128 offices, 32 bytes",
+            MAX_ENTRIES_PER_SECOND,
+            throughput,
+            "/ s",
+            (0, MAX_ENTRIES_PER_SECOND),
+            "at most",
+        )
 
 
 NARROW_UPLINK: Final = Measurement(

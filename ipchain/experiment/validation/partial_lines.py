@@ -18,8 +18,8 @@ from collections.abc import Iterator, Mapping
 from typing import Final, Literal
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.generated_scenarios import office_codes
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, equal
+from ipchain.experiment.generated_scenarios import generate_office_codes
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
@@ -69,9 +69,9 @@ _LIVE_AFTER: Final[Micros] = _CUT_AT + 90 * SECOND
 _END: Final[Micros] = _CUT_AT + 130 * SECOND
 
 
-def play(model: str, case: Case, changes: Mapping[str, bool]) -> tuple[Outcome, str]:
+def run_case(model: str, case: Case, changes: Mapping[str, bool]) -> tuple[Outcome, str]:
     """Run one case. Return the outcome, and a remark with the time to recover and the number of new leaders."""
-    leader, _, hub = office_codes(3)
+    leader, _, hub = generate_office_codes(3)
     cluster = Running(usual(model, first_leader=leader, **changes), _choose_cluster_size(model, case), _LINKS)
     if case == "constrained election":  # isolate the hub beforehand, so that it misses an entry
         cluster.connect(_CUT_AT - 3 * SECOND // 2, lambda sender, receiver: hub not in {sender, receiver})
@@ -93,7 +93,7 @@ def _choose_cluster_size(model: str, case: Case) -> int:
 
 
 def _is_link_up(case: Case, pair: set[OfficeId]) -> bool:
-    leader, follower, hub = office_codes(3)
+    leader, follower, hub = generate_office_codes(3)
     if case == "chained":
         return pair != {leader, follower}
     if case == "constrained election" and leader in pair:
@@ -106,8 +106,8 @@ def rerun(_extent: Extent) -> Iterator[Row]:
     for case, by_name in PUBLISHED.items():
         for name, (model, changes, published) in by_name.items():
             if model in MODELS:
-                outcome, remark = play(model, case, changes)
-                yield equal(f"{case}: {name}", published, outcome, remark=remark)
+                outcome, remark = run_case(model, case, changes)
+                yield compare_equal(f"{case}: {name}", published, outcome, remark=remark)
 
 
 PARTIAL_LINES: Final = Measurement(

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.consensus.core import Record
 from ipchain.experiment.validation.decisions import decisions
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, near
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_near
 from ipchain.experiment.validation.seats import Lines
 from ipchain.metrics.statistics import mean
 from ipchain.names import MILLISECOND, Micros, OfficeId
@@ -23,7 +23,7 @@ WRITE_US: Final = (225, 275)
 _LINKS: Final = Lines(50, 10)
 
 
-def latency_ms(servers: int, count: int) -> float:
+def measure_latency_ms(servers: int, count: int) -> float:
     """Measure the mean time until the leader commits an entry, over `count` entries."""
     disk_rng = RandomStream(12, "disk")
 
@@ -39,9 +39,11 @@ def latency_ms(servers: int, count: int) -> float:
 def rerun(extent: Extent) -> Iterator[Row]:
     """Compare the latency with three, four and five servers to that with two."""
     count = 200 if extent == "quick" else 2_000
-    baseline_ms = latency_ms(2, count)
+    baseline_ms = measure_latency_ms(2, count)
     for servers in (3, 4, 5):
-        yield near(f"{servers} servers, as many times as long as 2", 1, latency_ms(servers, count) / baseline_ms, "", 5)
+        yield compare_near(
+            f"{servers} servers, as many times as long as 2", 1, measure_latency_ms(servers, count) / baseline_ms, "", 5
+        )
 
 
 RAFT_DISK: Final = Measurement(

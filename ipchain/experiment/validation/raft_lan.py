@@ -21,7 +21,7 @@ from typing import Final
 from ipchain.consensus.core import Record
 from ipchain.consensus.raft.messages import HardState
 from ipchain.experiment.validation.elections import Elections
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, over_processors, times
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_times, map_in_parallel
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.random_streams import RandomStream
@@ -38,7 +38,7 @@ PUBLISHED: Final = {
 }
 """Median and mean in milliseconds, by the range of election timeouts in milliseconds; 1,000 crashes each."""
 
-LINE: Final = Lines(250, 50)
+LAN_LINKS: Final = Lines(250, 50)
 WRITE_US: Final[Micros] = 3_250
 """The mean time of a disk write. A single write takes between half and one and a half times this."""
 
@@ -55,7 +55,7 @@ class WholeMilliseconds(RandomStream):
         return MILLISECOND * super().between(lowest // MILLISECOND, highest // MILLISECOND)
 
 
-def crashes(timeout_ms: tuple[int, int], count: int) -> list[Micros]:
+def measure_downtimes(timeout_ms: tuple[int, int], count: int) -> list[Micros]:
     """Simulate `count` leader crashes, and return for each how long no office heard from a leader."""
     crash_rng = RandomStream(1, "crash")
     disk_rng = RandomStream(1, "disk")
@@ -67,12 +67,12 @@ def crashes(timeout_ms: tuple[int, int], count: int) -> list[Micros]:
 
     lowest, highest = timeout_ms
     timeout_us = (lowest * MILLISECOND, highest * MILLISECOND)
-    elections = Elections(5, timeout_us, LINE, 1, write_us, WholeMilliseconds)
+    elections = Elections(5, timeout_us, LAN_LINKS, 1, write_us, WholeMilliseconds)
     downtimes: list[Micros] = []
     for _ in range(count):
         logs = dict(zip(elections.seats.offices[1:], crash_rng.sample(range(1, 5), 4), strict=True))
         # Clocks start when the last heartbeat arrives, one link delay after it was sent.
-        heard_at = LINE.mean_us + elections.hold(logs, "heard").heard_at
+        heard_at = LAN_LINKS.mean_us + elections.hold(logs, "heard").heard_at
         crashed_at = crash_rng.below(lowest * MILLISECOND // 2)
         downtimes.append(heard_at - crashed_at)
     return downtimes
@@ -81,11 +81,13 @@ def crashes(timeout_ms: tuple[int, int], count: int) -> list[Micros]:
 def rerun(extent: Extent) -> Iterator[Row]:
     """Compare the median and the mean downtime for each range of timeouts."""
     is_quick = extent == "quick"
-    work = partial(crashes, count=300 if is_quick else 1000)
+    work = partial(measure_downtimes, count=300 if is_quick else 1000)
     cases = tuple(_QUICK_TIMEOUTS if is_quick else PUBLISHED)
-    for timeout_ms, downtimes in over_processors(work, cases, extent):
+    for timeout_ms, downtimes in map_in_parallel(work, cases, extent):
         tolerances = (10, 15) if timeout_ms == (150, 155) else (10, 10)
-        yield from times(f"timeouts {timeout_ms[0]}-{timeout_ms[1]} ms", PUBLISHED[timeout_ms], downtimes, tolerances)
+        yield from compare_times(
+            f"timeouts {timeout_ms[0]}-{timeout_ms[1]} ms", PUBLISHED[timeout_ms], downtimes, tolerances
+        )
 
 
 RAFT_LAN: Final = Measurement(

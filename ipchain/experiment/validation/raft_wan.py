@@ -12,7 +12,7 @@ from functools import partial
 from typing import Final, Literal
 
 from ipchain.experiment.validation.elections import Elections
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, over_processors, times
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_times, map_in_parallel
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, Micros
 from ipchain.random_streams import RandomStream
@@ -29,18 +29,18 @@ PUBLISHED: Final[dict[tuple[int, Logs], tuple[float, float]]] = {
 }
 """Median and mean in milliseconds, by how many servers are down and what logs they have; 10,000 elections each."""
 
-LINE: Final = Lines(35 * MILLISECOND, 5 * MILLISECOND)
+WAN_LINKS: Final = Lines(35 * MILLISECOND, 5 * MILLISECOND)
 TIMEOUT_US: Final = (300 * MILLISECOND, 600 * MILLISECOND)
 
 _TOLERANCE_PERCENT: Final[dict[Logs, float]] = {"equal": 3, "different": 5}
 _QUICK_CASES: Final[tuple[tuple[int, Logs], ...]] = ((0, "equal"), (0, "different"))
 
 
-def elections(case: tuple[int, Logs], count: int) -> list[Micros]:
+def measure_election_times(case: tuple[int, Logs], count: int) -> list[Micros]:
     """Measure the duration of `count` elections. `case` is the number of servers down and the kind of logs."""
     down, logs = case
     rng = RandomStream(2, "logs")
-    cluster = Elections(5, TIMEOUT_US, LINE, 2)
+    cluster = Elections(5, TIMEOUT_US, WAN_LINKS, 2)
     durations: list[Micros] = []
     for _ in range(count):
         lengths = rng.sample(range(5), 5) if logs == "different" else (0,) * 5
@@ -52,10 +52,12 @@ def elections(case: tuple[int, Logs], count: int) -> list[Micros]:
 def rerun(extent: Extent) -> Iterator[Row]:
     """Compare the median and the mean election time for each number of servers down and each kind of logs."""
     is_quick = extent == "quick"
-    work = partial(elections, count=600 if is_quick else 10_000)
-    for (down, logs), durations in over_processors(work, tuple(_QUICK_CASES if is_quick else PUBLISHED), extent):
+    work = partial(measure_election_times, count=600 if is_quick else 10_000)
+    for (down, logs), durations in map_in_parallel(work, tuple(_QUICK_CASES if is_quick else PUBLISHED), extent):
         tolerance = _TOLERANCE_PERCENT[logs]
-        yield from times(f"{down} of 5 down, {logs} logs", PUBLISHED[down, logs], durations, (tolerance, tolerance))
+        yield from compare_times(
+            f"{down} of 5 down, {logs} logs", PUBLISHED[down, logs], durations, (tolerance, tolerance)
+        )
 
 
 RAFT_WAN: Final = Measurement(

@@ -14,15 +14,15 @@ from functools import partial
 from typing import Final, Literal
 
 from ipchain.experiment.validation.decisions import Decided, decisions
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, near, over_processors
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_near, map_in_parallel
 from ipchain.experiment.validation.seats import Lines, Seats
 from ipchain.metrics.statistics import mean
 from ipchain.names import MILLISECOND, Micros
 
-Who = Literal["first", "quorum", "client"]
-Line = Literal["N(250, 50)", "N(1000, 300)", "U(30, 40)", "5 + Exp(45)"]
+Observer = Literal["first", "quorum", "client"]
+DelayDistribution = Literal["N(250, 50)", "N(1000, 300)", "U(30, 40)", "5 + Exp(45)"]
 
-LINES: Final[dict[Line, Lines]] = {
+LINES: Final[dict[DelayDistribution, Lines]] = {
     "N(250, 50)": Lines(250 * MILLISECOND, 50 * MILLISECOND, "normal"),
     "N(1000, 300)": Lines(1000 * MILLISECOND, 300 * MILLISECOND, "normal"),
     "U(30, 40)": Lines(35 * MILLISECOND, 5 * MILLISECOND),
@@ -30,7 +30,7 @@ LINES: Final[dict[Line, Lines]] = {
 }
 """The delay distributions, named in milliseconds."""
 
-COLUMNS: Final[tuple[tuple[str, Who], ...]] = (
+COLUMNS: Final[tuple[tuple[str, Observer], ...]] = (
     ("pbft", "first"),
     ("pbft", "quorum"),
     ("pbft", "client"),
@@ -42,7 +42,7 @@ COLUMNS: Final[tuple[tuple[str, Who], ...]] = (
 That is the first replica to commit, the (n - f)-th, or a client that needs f + 1 matching replies.
 """
 
-PUBLISHED: Final[dict[tuple[Line, int, int], tuple[float, ...]]] = {
+PUBLISHED: Final[dict[tuple[DelayDistribution, int, int], tuple[float, ...]]] = {
     ("N(250, 50)", 4, 0): (678.1, 733.4, 1201.4, 1750.6, 500.1),
     ("N(250, 50)", 4, 1): (762.3, 854.1, 1310.1, 1897.8, 539.9),
     ("N(250, 50)", 16, 0): (757.9, 793.8, 1266.1, 1838.8, 500.0),
@@ -63,7 +63,7 @@ PUBLISHED: Final[dict[tuple[Line, int, int], tuple[float, ...]]] = {
 Under Raft, no more offices are down than it tolerates.
 """
 
-_QUICK_CASE: Final[tuple[Line, int, int]] = ("N(250, 50)", 4, 1)
+_QUICK_CASE: Final[tuple[DelayDistribution, int, int]] = ("N(250, 50)", 4, 1)
 _TOLERANCE_PERCENT: Final = 1
 _DECISIONS_PER_CLUSTER: Final = 100
 
@@ -71,14 +71,14 @@ _DECISIONS_PER_CLUSTER: Final = 100
 def rerun(extent: Extent) -> Iterator[Row]:
     """Compare the mean latency of every column in every case."""
     cases = (_QUICK_CASE,) if extent == "quick" else tuple(PUBLISHED)
-    for case, means_ms in over_processors(partial(_measure_means_ms, extent=extent), cases, extent):
+    for case, means_ms in map_in_parallel(partial(_measure_means_ms, extent=extent), cases, extent):
         distribution, members, down = case
         label = f"{distribution} ms, {members} offices" + (f", {down} down" if down else "")
         for (model, observer), expected_ms, measured_ms in zip(COLUMNS, PUBLISHED[case], means_ms, strict=True):
-            yield near(f"{label}: {model}, {observer}", expected_ms, measured_ms, "ms", _TOLERANCE_PERCENT)
+            yield compare_near(f"{label}: {model}, {observer}", expected_ms, measured_ms, "ms", _TOLERANCE_PERCENT)
 
 
-def _measure_means_ms(case: tuple[Line, int, int], extent: Extent) -> tuple[float, ...]:
+def _measure_means_ms(case: tuple[DelayDistribution, int, int], extent: Extent) -> tuple[float, ...]:
     """Measure the mean latency of each column."""
     distribution, members, down = case
     links = LINES[distribution]
@@ -103,7 +103,7 @@ def _run_decisions(model: str, members: int, links: Lines, count: int, down: int
     ]
 
 
-def _compute_mean_ms(results: Sequence[Decided], observer: Who, links: Lines, members: int) -> float:
+def _compute_mean_ms(results: Sequence[Decided], observer: Observer, links: Lines, members: int) -> float:
     max_faulty = (members - 1) // 3
     if observer == "client":
         latencies_us = _simulate_client_latencies(results, links, members, max_faulty + 1)

@@ -12,10 +12,10 @@ from collections.abc import Iterator
 from typing import Final, Literal
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, equal, over_processors
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal, map_in_parallel
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
-from ipchain.experiment.validation.twins import has_two_ledgers, sides
+from ipchain.experiment.validation.twins import does_schedule_fork, list_partitions
 from ipchain.names import MILLISECOND, SECOND
 
 Outcome = Literal["goes on", "stalls"]
@@ -35,10 +35,10 @@ _BFT_CRASH_OUTCOMES: Final[dict[tuple[str, int, int], Outcome]] = {
     for members, crashed in ((4, 1), (4, 2), (7, 2), (7, 3))
 }
 
-CRASHES: Final[dict[tuple[str, int, int], Outcome]] = _CFT_CRASH_OUTCOMES | _BFT_CRASH_OUTCOMES
+CRASH_OUTCOMES: Final[dict[tuple[str, int, int], Outcome]] = _CFT_CRASH_OUTCOMES | _BFT_CRASH_OUTCOMES
 """The expected outcome by protocol, cluster size and number of crashed offices, which include the leader."""
 
-LIES: Final[dict[tuple[str, int, int], Ledgers]] = {
+BYZANTINE_OUTCOMES: Final[dict[tuple[str, int, int], Ledgers]] = {
     ("raft", 3, 1): "two ledgers",
     **{
         (model, members, twins): "one ledger" if 3 * twins < members else "two ledgers"
@@ -56,7 +56,7 @@ _QUICK_CASES: Final = ((3, 1), (4, 1), (4, 2))
 _LINKS: Final = Lines(40 * MILLISECOND)
 
 
-def after_crashes(model: str, members: int, crashed: int) -> Outcome:
+def run_with_crashes(model: str, members: int, crashed: int) -> Outcome:
     """Crash the first offices, and return whether an entry submitted afterwards is still decided."""
     cluster = Running(usual(model), members, _LINKS)
     for address in cluster.places[:crashed]:
@@ -67,22 +67,28 @@ def after_crashes(model: str, members: int, crashed: int) -> Outcome:
     return "goes on" if any(2 in decision.entries for decision in cluster.decisions) else "stalls"
 
 
-def under_lies(case: tuple[str, int, int]) -> Ledgers:
+def run_with_twins(case: tuple[str, int, int]) -> Ledgers:
     """Return the worst outcome over all two-way partitions. `case` is the protocol, cluster size and twin count."""
     model, members, twins = case
-    has_fork = any(has_two_ledgers(model, members, twins, [side], 20 * SECOND) for side in sides(members + twins))
+    has_fork = any(
+        does_schedule_fork(model, members, twins, [side], 20 * SECOND) for side in list_partitions(members + twins)
+    )
     return "two ledgers" if has_fork else "one ledger"
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
     """Check the crash cases, and then the Byzantine cases."""
-    for (model, members, crashed), expected in CRASHES.items():
+    for (model, members, crashed), expected in CRASH_OUTCOMES.items():
         if model in MODELS and (extent == "whole" or (members, crashed) in _QUICK_CASES):
-            yield equal(f"{model}, {crashed} of {members} crash", expected, after_crashes(model, members, crashed))
+            yield compare_equal(
+                f"{model}, {crashed} of {members} crash", expected, run_with_crashes(model, members, crashed)
+            )
 
-    cases = [case for case in LIES if case[0] in MODELS and (extent == "whole" or case[1:] in _QUICK_CASES)]
-    for (model, members, twins), outcome in over_processors(under_lies, cases, extent):
-        yield equal(f"{model}, {twins} of {members} lie", LIES[model, members, twins], outcome)
+    cases = [
+        case for case in BYZANTINE_OUTCOMES if case[0] in MODELS and (extent == "whole" or case[1:] in _QUICK_CASES)
+    ]
+    for (model, members, twins), outcome in map_in_parallel(run_with_twins, cases, extent):
+        yield compare_equal(f"{model}, {twins} of {members} lie", BYZANTINE_OUTCOMES[model, members, twins], outcome)
 
 
 RESILIENCE: Final = Measurement(

@@ -8,11 +8,12 @@ from dataclasses import dataclass
 from typing import Literal, TypeVar
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.comparisons.workers import WorkerPool, each
+from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.experiment.comparisons.workers import map_in_parallel as each
 from ipchain.metrics.statistics import mean, median
 from ipchain.names import MILLISECOND, Micros
 
-Figure = float | str
+Quantity = float | str
 """A number, or a word such as `stalls`."""
 
 Extent = Literal["whole", "quick"]
@@ -23,7 +24,7 @@ Case = TypeVar("Case")
 Result = TypeVar("Result")
 
 
-def over_processors(
+def map_in_parallel(
     work: Callable[[Case], Result], cases: Sequence[Case], extent: Extent
 ) -> Iterator[tuple[Case, Result]]:
     """Yield each case with its result, in order. A full run uses all processors, and a quick run only one.
@@ -34,7 +35,7 @@ def over_processors(
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class Progress:
     """Progress within a long row: `done` of `parts` are finished."""
 
     done: int
@@ -46,8 +47,8 @@ class Row:
     """A published value and ours. `what` is the label, `allowed` describes the tolerance, `remark` adds results."""
 
     what: str
-    published: Figure
-    ours: Figure
+    published: Quantity
+    ours: Quantity
     unit: str
     allowed: str
     finding: Finding
@@ -72,7 +73,7 @@ class Measurement:
     title: str
     source: str
     conditions: str
-    rerun: Callable[[Extent], Iterable[Row | Standing]]
+    rerun: Callable[[Extent], Iterable[Row | Progress]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,20 +91,20 @@ class Rerun:
         return _to_finding(all(row.finding is Finding.HOLDS for row in self.rows))
 
 
-def near(label: str, published: float, ours: float, unit: str, tolerance_percent: float) -> Row:
+def compare_near(label: str, published: float, ours: float, unit: str, tolerance_percent: float) -> Row:
     """Build a row that holds if our value is within `tolerance_percent` of the published one."""
     holds = abs(ours - published) <= abs(published) * tolerance_percent / 100
     return Row(label, published, ours, unit, f"+-{tolerance_percent:g} %", _to_finding(holds))
 
 
-def between(
+def compare_between(
     label: str, published: float, ours: float, unit: str, bounds: tuple[float, float], allowed: str, remark: str = ""
 ) -> Row:
     """Build a row that holds if our value lies within these bounds, which `allowed` describes."""
     return Row(label, published, ours, unit, allowed, _to_finding(bounds[0] <= ours <= bounds[1]), remark)
 
 
-def equal(label: str, published: Figure, ours: Figure, unit: str = "", remark: str = "") -> Row:
+def compare_equal(label: str, published: Quantity, ours: Quantity, unit: str = "", remark: str = "") -> Row:
     """Build a row that holds if our value equals the published one."""
     return Row(label, published, ours, unit, "equal", _to_finding(ours == published), remark)
 
@@ -112,13 +113,13 @@ def _to_finding(holds: bool) -> Finding:  # noqa: FBT001 - every caller passes a
     return Finding.HOLDS if holds else Finding.DOES_NOT_HOLD
 
 
-def times(
+def compare_times(
     label: str, published_ms: tuple[float, float], samples_us: Sequence[Micros], tolerances_percent: tuple[float, float]
 ) -> tuple[Row, Row]:
     """Compare median and mean with the published ones, each with its own tolerance."""
     median_us, mean_us = median(samples_us), mean(samples_us)
     assert median_us is not None and mean_us is not None, label  # noqa: PT018 - both or none
     return (
-        near(f"{label}: median", published_ms[0], float(median_us / MILLISECOND), "ms", tolerances_percent[0]),
-        near(f"{label}: mean", published_ms[1], float(mean_us / MILLISECOND), "ms", tolerances_percent[1]),
+        compare_near(f"{label}: median", published_ms[0], float(median_us / MILLISECOND), "ms", tolerances_percent[0]),
+        compare_near(f"{label}: mean", published_ms[1], float(mean_us / MILLISECOND), "ms", tolerances_percent[1]),
     )

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS, Settings
 from ipchain.consensus.core import Broadcast, Commit, Core, Effect, Message, Observe, Send
-from ipchain.experiment.validation.core_simulation import CoreWorld, Outward, Tamper, WriteTime
+from ipchain.experiment.validation.core_simulation import CoreWorld, ExternalEffect, Tamper, WriteTime
 from ipchain.experiment.validation.seats import IsOpen, Lines, Papers, Seats, entry, numbers
 from ipchain.identity.keys import Signer
 from ipchain.names import Digest, Height, Micros, OfficeId
@@ -109,7 +109,7 @@ class Running:
 
         return submit
 
-    def _watch(self, now: Micros, address: OfficeId, effect: Outward, arrivals: Sequence[Micros]) -> None:
+    def _watch(self, now: Micros, address: OfficeId, effect: ExternalEffect, arrivals: Sequence[Micros]) -> None:
         if isinstance(effect, Commit):
             self._papers[address].enter(effect)
             batch = effect.batch

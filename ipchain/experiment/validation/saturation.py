@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, between, near
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between, compare_near
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND
@@ -21,14 +21,16 @@ PUBLISHED: Final = {200: 17_800, 400: 31_200, 800: 51_146, 1_600: 50_889}
 
 WINDOW_S: Final = 89
 MEMBERS: Final = 8
-FULL: Final = 575
+CAPACITY_PER_SECOND: Final = 575
 """The measured capacity in transactions of 1,024 bytes per second: the published 51,146 in 89 s."""
 
 _ENTRY_BYTES: Final = 1_024
-_LINKS: Final = Lines(50 * MILLISECOND, 10 * MILLISECOND, uplink_bps=FULL * (_ENTRY_BYTES + 70) * 8 * (MEMBERS - 1))
+_LINKS: Final = Lines(
+    50 * MILLISECOND, 10 * MILLISECOND, uplink_bps=CAPACITY_PER_SECOND * (_ENTRY_BYTES + 70) * 8 * (MEMBERS - 1)
+)
 
 
-def processed(rate: int) -> int:
+def count_processed(rate: int) -> int:
     """Count the entries that the first office has committed after the window, at an offered `rate` per second."""
     # The proposer must be able to send a full block before the timeout.
     settings = usual("tendermint", block_interval_us=1 * SECOND, block_size=1_000)
@@ -50,13 +52,15 @@ def rerun(extent: Extent) -> Iterator[Row]:
         if extent == "quick" and rate != min(PUBLISHED):
             continue
         offered = rate * WINDOW_S
-        measured = processed(rate)
+        measured = count_processed(rate)
         label = f"{rate:,} a second"
-        if published < offered < FULL * WINDOW_S:
+        if published < offered < CAPACITY_PER_SECOND * WINDOW_S:
             # The published network lost some transactions just below its capacity.
-            yield between(label, published, measured, "", (0.9 * published, offered), f"-10 %, up to {offered:,}")
+            yield compare_between(
+                label, published, measured, "", (0.9 * published, offered), f"-10 %, up to {offered:,}"
+            )
         else:
-            yield near(label, published, measured, "", 10)
+            yield compare_near(label, published, measured, "", 10)
 
 
 SATURATION: Final = Measurement(

@@ -11,15 +11,15 @@ from typing import Final
 
 from ipchain.consensus.catalogue import Settings, core_factory
 from ipchain.consensus.core import Commit, Core, CoreContext, Proof, Record
-from ipchain.experiment.generated_scenarios import office_codes
+from ipchain.experiment.generated_scenarios import generate_office_codes
 from ipchain.identity.keys import IdealSignatures, Signer
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.random_streams import RandomStream, ReadAhead
-from ipchain.scenario.sections.network import Shape
-from ipchain.scenario_driver.network import DirectedLink, Network, out_of_whole
+from ipchain.scenario.sections.network import DelayShape
+from ipchain.scenario_driver.network import DirectedLink, Network, scale_probability
 
 IsOpen = Callable[[OfficeId, OfficeId], bool]
 """Returns whether the link from the first address to the second delivers messages."""
@@ -35,7 +35,7 @@ class Lines:
 
     mean_us: Micros
     spread_us: Micros = 0
-    shape: Shape = "uniform"
+    shape: DelayShape = "uniform"
     loss: Fraction = Fraction(0)
     bandwidth_bps: int | None = None
     uplink_bps: int | None = None
@@ -120,7 +120,7 @@ class Seats:
     """
 
     def __init__(self, members: int, seed: int, dice: type[RandomStream] = RandomStream, twins: int = 0) -> None:
-        self.places: Final = office_codes(members + twins)
+        self.places: Final = generate_office_codes(members + twins)
         self.offices: Final = self.places[:members]
         self.twins: Final = dict(zip(self.places[members:], self.offices, strict=False))
         self._roster = Roster(Membership(tuple(Member(office) for office in self.offices)))
@@ -148,7 +148,7 @@ class Seats:
                 receiver,
                 lines.mean_us,
                 lines.spread_us,
-                loss=out_of_whole(lines.loss),
+                loss=scale_probability(lines.loss),
                 bandwidth_bps=lines.bandwidth_bps,
                 is_open=is_open(sender, receiver),
             )

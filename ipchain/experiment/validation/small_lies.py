@@ -18,10 +18,10 @@ from typing import Final, Literal
 from ipchain.consensus.core import Message
 from ipchain.consensus.pbft.messages import CommitVote, Prepare, PrePrepare
 from ipchain.consensus.pbft.statements import COMMIT, PRE_PREPARE, PREPARE, PURPOSE, vote_statement
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, equal, over_processors
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal, map_in_parallel
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines, entry
-from ipchain.experiment.validation.twins import sides, within
+from ipchain.experiment.validation.twins import build_partition_filter, list_partitions
 from ipchain.identity.keys import Signer
 from ipchain.ledger.block import Batch
 from ipchain.names import MILLISECOND, SECOND, Digest, Micros, OfficeId
@@ -36,7 +36,7 @@ _ROUNDS: Final = 8
 _PHASES: Final = {PrePrepare: PRE_PREPARE, Prepare: PREPARE, CommitVote: COMMIT}
 
 
-class Liar:
+class MessageMutator:
     """A Byzantine replica's `Tamper`: in the given rounds, it mutates each message with probability one half."""
 
     def __init__(self, rng: RandomStream, signer: Signer, rounds: frozenset[int], scope: Scope) -> None:
@@ -75,16 +75,16 @@ class Liar:
         return Digest(self._rng.below(2**48).to_bytes(32, "big"))
 
 
-def forks(seed: int, partitioned_rounds: int, byzantine_rounds: int, scope: Scope) -> bool:
+def has_fork(seed: int, partitioned_rounds: int, byzantine_rounds: int, scope: Scope) -> bool:
     """Run one test with these numbers of faulty rounds, and return whether the honest replicas forked."""
     rng = RandomStream(seed, f"lies:{partitioned_rounds}:{byzantine_rounds}:{scope}")
     cluster = Running(usual("pbft"), 4, Lines(_ROUND_US), seed=seed)
     rounds = frozenset(rng.sample(range(_ROUNDS), byzantine_rounds))
-    cluster.lie(cluster.places[0], lambda signer: Liar(rng, signer, rounds, scope))
+    cluster.lie(cluster.places[0], lambda signer: MessageMutator(rng, signer, rounds, scope))
 
     for round_number in sorted(rng.sample(range(_ROUNDS), partitioned_rounds)):
-        side = sides(4)[rng.below(8)]
-        cluster.connect(round_number * _ROUND_US, within([cluster.places[index] for index in side]))
+        side = list_partitions(4)[rng.below(8)]
+        cluster.connect(round_number * _ROUND_US, build_partition_filter([cluster.places[index] for index in side]))
         cluster.connect((round_number + 1) * _ROUND_US - 1, lambda _sender, _receiver: True)
 
     for number in (1, 2, 3):
@@ -96,15 +96,15 @@ def forks(seed: int, partitioned_rounds: int, byzantine_rounds: int, scope: Scop
 def rerun(extent: Extent) -> Iterator[Row]:
     """Count the forks for each mutation scope and each number of faulty rounds. There must be none."""
     cases: tuple[tuple[Scope, int, int], ...] = tuple(product(("small", "any"), (1, 2), (0, 1, 2)))
-    for case, fork_count in over_processors(partial(_count_forks, tests=TESTS[extent]), cases, extent):
+    for case, fork_count in map_in_parallel(partial(_count_forks, tests=TESTS[extent]), cases, extent):
         scope, byzantine_rounds, partitioned_rounds = case
         label = f"{scope} lies in {byzantine_rounds}, partitions in {partitioned_rounds} rounds: forks"
-        yield equal(label, 0, fork_count)
+        yield compare_equal(label, 0, fork_count)
 
 
 def _count_forks(case: tuple[Scope, int, int], tests: int) -> int:
     scope, byzantine_rounds, partitioned_rounds = case
-    return sum(forks(seed, partitioned_rounds, byzantine_rounds, scope) for seed in range(tests))
+    return sum(has_fork(seed, partitioned_rounds, byzantine_rounds, scope) for seed in range(tests))
 
 
 SMALL_LIES: Final = Measurement(

@@ -11,7 +11,7 @@ from math import sqrt
 from typing import Final
 
 from ipchain.experiment.validation.elections import Elections
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, between, over_processors
+from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between, map_in_parallel
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import SECOND, Micros
 
@@ -27,7 +27,7 @@ PUBLISHED: Final = {
 }
 """The percentage of split votes, by cluster size, servers down, and link delay in per cent of the timeout range."""
 
-SURE: Final[Mapping[Extent, float]] = {"whole": 2.576, "quick": 3.891}
+Z_SCORES: Final[Mapping[Extent, float]] = {"whole": 2.576, "quick": 3.891}
 """The half-width of a 99 % confidence interval, in standard deviations.
 
 A quick run uses 99.99 %, so that unrelated changes to the random draws do not fail it once in a hundred times.
@@ -37,7 +37,7 @@ _RANGE_US: Final[Micros] = 1 * SECOND
 _QUICK_CASES: Final = ((5, 1, 20),)
 
 
-def split(case: tuple[int, int, int], count: int) -> int:
+def count_split_votes(case: tuple[int, int, int], count: int) -> int:
     """Hold `count` elections, and count those without a winner in the first term. `case` is a key of `PUBLISHED`."""
     members, down, delay_percent = case
     elections = Elections(members, (_RANGE_US, 2 * _RANGE_US), Lines(_RANGE_US * delay_percent // 100), 3)
@@ -49,14 +49,16 @@ def rerun(extent: Extent) -> Iterator[Row]:
     """Compare the share of split votes for each cluster size and link delay."""
     count = 1_500 if extent == "quick" else 20_000
     cases = tuple(_QUICK_CASES if extent == "quick" else PUBLISHED)
-    for (members, down, delay_percent), splits in over_processors(partial(split, count=count), cases, extent):
+    for (members, down, delay_percent), splits in map_in_parallel(
+        partial(count_split_votes, count=count), cases, extent
+    ):
         expected = PUBLISHED[members, down, delay_percent]
         share = expected / 100
         # Add half an election on each side, as a continuity correction.
-        tolerance = 100 * (SURE[extent] * sqrt(count * share * (1 - share)) + 0.5) / count
+        tolerance = 100 * (Z_SCORES[extent] * sqrt(count * share * (1 - share)) + 0.5) / count
         measured = 100 * splits / count
         label = f"{members} servers, {down} down, line {delay_percent} % of the range"
-        yield between(
+        yield compare_between(
             label, expected, measured, "%", (expected - tolerance, expected + tolerance), f"+-{tolerance:.2f} points"
         )
 

@@ -15,8 +15,8 @@ from itertools import product
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.generated_scenarios import office_codes
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, Standing, equal, over_processors
+from ipchain.experiment.generated_scenarios import generate_office_codes
+from ipchain.experiment.validation.rows import Extent, Measurement, Progress, Row, compare_equal, map_in_parallel
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import IsOpen, Lines
 from ipchain.names import MILLISECOND, SECOND, Micros
@@ -30,7 +30,7 @@ _ROUND_US: Final[Micros] = 5 * SECOND
 _SCHEDULE_STRIDE: Final = {"whole": 1, "quick": 251}
 
 
-def sides(machines: int) -> list[Side]:
+def list_partitions(machines: int) -> list[Side]:
     """List all two-way partitions of the machines. The last one has all machines in one group."""
     return [
         frozenset({0, *(index for index in range(1, machines) if bitmask >> index & 1)})
@@ -38,16 +38,18 @@ def sides(machines: int) -> list[Side]:
     ]
 
 
-def has_two_ledgers(
+def does_schedule_fork(
     model: str, members: int, twins: int, rounds: Sequence[Side], round_us: Micros, leads_first: int = 0
 ) -> bool:
     """Return whether honest offices fork under one partition per round, followed by one fully connected round.
 
     The first `twins` offices have twins. `leads_first` is the index of the first leader.
     """
-    cluster = Running(usual(model, first_leader=office_codes(members)[leads_first]), members, _LINKS, twins=twins)
+    cluster = Running(
+        usual(model, first_leader=generate_office_codes(members)[leads_first]), members, _LINKS, twins=twins
+    )
     for number, side in enumerate(rounds):
-        cluster.connect(number * round_us, within([cluster.places[index] for index in side]))
+        cluster.connect(number * round_us, build_partition_filter([cluster.places[index] for index in side]))
     cluster.connect(len(rounds) * round_us, lambda _sender, _receiver: True)
     for number, address in enumerate(cluster.places, 1):
         cluster.file(0, number, [address])
@@ -55,34 +57,34 @@ def has_two_ledgers(
     return cluster.has_two_ledgers(cluster.places[twins:members])
 
 
-def within(side: Sequence[str]) -> IsOpen:
+def build_partition_filter(side: Sequence[str]) -> IsOpen:
     """Build the filter that keeps only those links up that do not cross the partition."""
     return lambda sender, receiver: (sender in side) == (receiver in side)
 
 
-def rerun(extent: Extent) -> Iterator[Row | Standing]:
+def rerun(extent: Extent) -> Iterator[Row | Progress]:
     """Count the schedules that fork the ledger; there must be none."""
     for model in PROTOCOLS:
         if model not in MODELS:
             continue
 
-        cases = tuple(product(range(4), sides(5)))
+        cases = tuple(product(range(4), list_partitions(5)))
         work = partial(_count_forks, model=model, stride=_SCHEDULE_STRIDE[extent])
         total_schedules = 0
         total_forks = 0
-        for done, (_, counts) in enumerate(over_processors(work, cases, extent), 1):
+        for done, (_, counts) in enumerate(map_in_parallel(work, cases, extent), 1):
             schedules, forks = counts
             total_schedules += schedules
             total_forks += forks
-            yield Standing(done, len(cases))
-        yield equal(f"{model}, forks in {total_schedules:,} schedules", 0, total_forks)
+            yield Progress(done, len(cases))
+        yield compare_equal(f"{model}, forks in {total_schedules:,} schedules", 0, total_forks)
 
 
 def _count_forks(case: tuple[int, Side], model: str, stride: int) -> tuple[int, int]:
     """Run every `stride`-th schedule with this first leader and first partition. Count those run and those forking."""
     first_leader, first_side = case
-    schedules = [(first_side, *later_sides) for later_sides in product(sides(5), repeat=2)][::stride]
-    forks = sum(has_two_ledgers(model, 4, 1, rounds, _ROUND_US, first_leader) for rounds in schedules)
+    schedules = [(first_side, *later_sides) for later_sides in product(list_partitions(5), repeat=2)][::stride]
+    forks = sum(does_schedule_fork(model, 4, 1, rounds, _ROUND_US, first_leader) for rounds in schedules)
     return len(schedules), forks
 
 

@@ -16,7 +16,7 @@ from ipchain.node.clock import RunClock
 from ipchain.scenario_driver.network import Network
 from ipchain.trace import NEVER, Lost, Sent, Trace
 
-MOST_WAITING: Final = 1_000_000
+MAX_QUEUED_MESSAGES: Final = 1_000_000
 """The size of an office's receive queue. Further messages are lost."""
 
 

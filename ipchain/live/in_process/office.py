@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.consensus.core import Message
-from ipchain.live.in_process.links import MOST_WAITING, Links, MemoryPort
+from ipchain.live.in_process.links import MAX_QUEUED_MESSAGES, Links, MemoryPort
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.host import AsyncOfficeHost, Submitted
@@ -20,7 +20,7 @@ from ipchain.office.office import Office
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.trace import Event
 
-Request = Callable[[Micros], tuple[Submitted, Callable[[Micros], None]]]
+BuildSubmission = Callable[[Micros], tuple[Submitted, Callable[[Micros], None]]]
 """Builds a submission, dated when the office takes it, and the callback that acknowledges it."""
 
 
@@ -53,7 +53,7 @@ class LiveOffice:
         self._on_timer = on_timer
         self._port = MemoryPort(office_id, links)
         self._host: AsyncOfficeHost | None = None
-        self._deferred_requests: deque[Request] = deque()
+        self._deferred_requests: deque[BuildSubmission] = deque()
         """Requests submitted during a pause."""
 
     @property
@@ -141,13 +141,13 @@ class LiveOffice:
 
     def receive(self, sender: OfficeId, message: Message) -> bool:
         """Queue a message. Return False if the office is down or its queue is full."""
-        if self._host is None or len(self._port.heard) >= MOST_WAITING:
+        if self._host is None or len(self._port.heard) >= MAX_QUEUED_MESSAGES:
             return False
         self._port.heard.append((sender, message))
         self._host.wake()
         return True
 
-    def submit(self, now: Micros, request: Request) -> None:
+    def submit(self, now: Micros, request: BuildSubmission) -> None:
         """Submit a request. A paused office takes and dates it when it resumes."""
         if self.is_paused:
             self._deferred_requests.append(request)

@@ -14,7 +14,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.progress import ReportProgress
 
 
-class Hosted(Protocol):
+class HostedWorld(Protocol):
     """What the run needs from the world of one ledger."""
 
     def start(self, clock: RunClock) -> None:
@@ -32,7 +32,7 @@ class InProcessRun(RealTimeRun):
         self._new_loop = new_loop
 
     def execute(
-        self, worlds: Collection[Hosted], begin: Callable[[], None], progress: ReportProgress | None
+        self, worlds: Collection[HostedWorld], begin: Callable[[], None], progress: ReportProgress | None
     ) -> tuple[Micros, str]:
         """Execute the run, and return when and why it ended. `begin` schedules the steps and faults.
 
@@ -41,7 +41,7 @@ class InProcessRun(RealTimeRun):
         return run_blocking(lambda: self._execute(worlds, begin, progress), self._new_loop)
 
     async def _execute(
-        self, worlds: Collection[Hosted], begin: Callable[[], None], progress: ReportProgress | None
+        self, worlds: Collection[HostedWorld], begin: Callable[[], None], progress: ReportProgress | None
     ) -> tuple[Micros, str]:
         loop = asyncio.get_running_loop()
         assert isinstance(loop, RunTimeLoop)

@@ -23,27 +23,32 @@ from ipchain.live.in_process.run import InProcessRun
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.host import Submitted
-from ipchain.node.keys.confidential import ciphers_of_a_run
+from ipchain.node.keys.confidential import create_run_ciphers
 from ipchain.node.record_writer import MemoryWriter
-from ipchain.node.recording import Recorder, recorder_in
-from ipchain.office.confidential_request import ConfidentialRequest, sealed
-from ipchain.office.footprint import count_store
-from ipchain.office.history import blocks_of
+from ipchain.node.recording import Recorder, start_recording
+from ipchain.office.confidential_request import ConfidentialRequest, seal_confidential_request
+from ipchain.office.footprint import measure_store_growth
+from ipchain.office.history import list_block_records
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.office import Office
 from ipchain.office.queries import Question, answer
 from ipchain.office.state import Request
-from ipchain.recovery.record_kinds import stored
+from ipchain.recovery.record_kinds import encode_for_store
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
-from ipchain.scenario_driver.office_setup import Signatures, config_at_start, office_configs, signers_and_verifier
+from ipchain.scenario_driver.office_setup import (
+    Signatures,
+    build_office_configs,
+    build_signers_and_verifier,
+    build_start_config,
+)
 from ipchain.scenario_driver.progress import ReportProgress
 from ipchain.scenario_driver.run_calendar import RunCalendar
-from ipchain.scenario_driver.topology import topology_of
+from ipchain.scenario_driver.topology import build_topology
 from ipchain.trace import (
     Event,
     Listeners,
@@ -89,15 +94,15 @@ class InProcessWorld:
         links: tuple[Link, ...] = (),
     ) -> None:
         self.scenario = scenario
-        topology = topology_of(scenario)
+        topology = build_topology(scenario)
         self._offices = topology.offices
-        signers, self.verifier = keys or signers_and_verifier(scenario, signatures)
+        signers, self.verifier = keys or build_signers_and_verifier(scenario, signatures)
         trace_watchers = watchers(self.verifier) if callable(watchers) else watchers
         self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(trace_watchers, listeners=self.driver.listeners, keep_messages=keep_messages)
         self._network = topology.make_network(scenario.seed)
-        self.ciphers = ciphers_of_a_run(scenario.name, self._offices)
-        configs = office_configs(scenario, signers, self.verifier, None)
+        self.ciphers = create_run_ciphers(scenario.name, self._offices)
+        configs = build_office_configs(scenario, signers, self.verifier, None)
         self._configs = {office: replace(config, links=links) for office, config in configs.items()}
         self._run = shared or InProcessRun(scenario, speed, new_loop)
         self._recordings = recordings
@@ -121,7 +126,7 @@ class InProcessWorld:
         self.driver.begin()
         if scenario.consensus.plugin is None:
             # The first office imports its protocol and reads the law. On the clock, that would make the run late.
-            Office(config_at_start(self._configs[self._offices[0]], scenario.seed, 0, ()))
+            Office(build_start_config(self._configs[self._offices[0]], scenario.seed, 0, ()))
 
     def start(self, clock: RunClock) -> None:
         """Start the offices."""
@@ -153,7 +158,7 @@ class InProcessWorld:
         self.driver.record_end_state(now, offices)
 
         for host in self.hosts.values():
-            count_store(self.trace.stored, host.office_id, host.writer.durable, now)
+            measure_store_growth(self.trace.stored, host.office_id, host.writer.durable, now)
             host.crash()
         for recorder in self._recorders.values():
             recorder.close()
@@ -169,7 +174,7 @@ class InProcessWorld:
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Return the blocks on each office's disk, with their proofs."""
-        return {office: blocks_of(host.writer.durable) for office, host in self.hosts.items()}
+        return {office: list_block_records(host.writer.durable) for office, host in self.hosts.items()}
 
     @property
     def lateness(self) -> Lateness:
@@ -224,7 +229,9 @@ class InProcessWorld:
         cipher = self.ciphers[office]
         is_new = not self.knows(office, reference)
         payload = (
-            sealed(request, reference, cipher, is_new=is_new) if isinstance(request, ConfidentialRequest) else request
+            seal_confidential_request(request, reference, cipher, is_new=is_new)
+            if isinstance(request, ConfidentialRequest)
+            else request
         )
 
         def acknowledge(durable_at: Micros) -> None:
@@ -289,7 +296,7 @@ class InProcessWorld:
         """Start the office from the records on its disk."""
         host = self.hosts[office]
         host.start_number += 1
-        office_config = config_at_start(
+        office_config = build_start_config(
             self._configs[office], self.scenario.seed, host.start_number, host.writer.durable
         )
         replica = host.open(office_config, self._open_recorder(office, host.start_number, office_config.records))
@@ -301,8 +308,8 @@ class InProcessWorld:
             return None
         if office in self._recorders:
             self._recorders[office].close()
-        record_bodies = tuple(stored(record).body for record in records)
-        recorder = self._recorders[office] = recorder_in(
+        record_bodies = tuple(encode_for_store(record).body for record in records)
+        recorder = self._recorders[office] = start_recording(
             self._recordings, self.scenario, office, start_number, record_bodies
         )
         return recorder

@@ -16,20 +16,20 @@ from ipchain.live.processes.mqtt_packets import (
     PUBLISH,
     NoPacket,
     Packet,
-    Packets,
-    acknowledgement,
+    PacketReader,
+    disable_keep_alive,
+    encode_puback,
+    encode_publish,
     parse_publish,
-    publish,
-    without_keep_alive,
 )
 from ipchain.names import OfficeId
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.broker.server import RunningBroker
-from ipchain.node.wire.frame import frames_of
+from ipchain.node.wire.frame import split_frames
 
 LOOPBACK: Final = "127.0.0.1"
 
-MOST_UNREAD_BYTES: Final = 64 * 1024 * 1024
+MAX_UNREAD_BYTES: Final = 64 * 1024 * 1024
 """The size of the write buffer for a paused office. Further packets are lost."""
 
 
@@ -46,7 +46,7 @@ class BrokerEndpoint:
     as_office: ssl.SSLContext | None = None
 
 
-def endpoint_of(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
+def build_endpoint(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
     """Build the endpoint for the proxy of this office."""
     credentials = broker.tls_for(office)
     if credentials is None:
@@ -76,7 +76,7 @@ class BrokerProxy:
         self._server = await loop.create_server(self._accept, LOOPBACK, port, ssl=self._endpoint.as_broker)
         return port
 
-    def shut(self) -> None:
+    def disconnect_all(self) -> None:
         """Close all connections and refuse new ones, like a broker that is down."""
         if self._server is not None:
             self._server.close()
@@ -85,7 +85,7 @@ class BrokerProxy:
 
     async def close(self) -> None:
         """Close all connections and release the port."""
-        self.shut()
+        self.disconnect_all()
         self._port.close()
 
     # ---- FrameReceiver ---------------------------------------------------------------------------
@@ -98,7 +98,7 @@ class BrokerProxy:
     def receive(self, topic: str, frame: bytes) -> None:
         """Pass a frame to the office, if it is connected."""
         if self._active_connection is not None:
-            self._active_connection.to_office(publish(topic, frame))
+            self._active_connection.to_office(encode_publish(topic, frame))
 
     # ---- one connection --------------------------------------------------------------------------
 
@@ -107,7 +107,7 @@ class BrokerProxy:
         self._connections.add(connection)
         return connection.office
 
-    async def reach_broker(self, connection: "_Connection") -> None:
+    async def connect_to_broker(self, connection: "_Connection") -> None:
         """Connect to the broker on behalf of this connection."""
         endpoint = self._endpoint
         server_name = endpoint.host if endpoint.as_office else None
@@ -129,12 +129,12 @@ class BrokerProxy:
         """Inspect a packet from the office and return the bytes for the broker."""
         if packet.type == CONNECT:
             # The broker must not disconnect a paused office.
-            return without_keep_alive(packet)
+            return disable_keep_alive(packet)
         if packet.type == PUBLISH:
             message = parse_publish(packet)
             recipient = _parse_recipient(message.topic)
             if recipient != self.office:
-                for frame in frames_of(message.payload):
+                for frame in split_frames(message.payload):
                     self._emulator.published(self.office, recipient, frame)
         return packet.head + packet.body
 
@@ -146,11 +146,11 @@ class BrokerProxy:
 
         message = parse_publish(packet)
         if message.number:
-            connection.to_broker(acknowledgement(message.number))
+            connection.to_broker(encode_puback(message.number))
         if _parse_sender(message.topic) == self.office:
-            connection.to_office(publish(message.topic, message.payload))
+            connection.to_office(encode_publish(message.topic, message.payload))
             return
-        for frame in frames_of(message.payload):
+        for frame in split_frames(message.payload):
             self._emulator.forwarded(self.office, message.topic, frame)
 
 
@@ -194,7 +194,7 @@ class _Connection:
 
     async def _connect_to_broker(self) -> None:
         try:
-            await self._proxy.reach_broker(self)
+            await self._proxy.connect_to_broker(self)
         except OSError:
             self.end()  # the office sees that the broker is down
 
@@ -220,7 +220,7 @@ class _Socket(asyncio.Protocol):
         self._on_packet = on_packet
         self._on_connected = on_connected
         self._on_closed = on_closed
-        self._packets = Packets()
+        self._packets = PacketReader()
         self._early_writes = bytearray()
         self._transport: asyncio.Transport | None = None
         self.is_over = False
@@ -260,7 +260,7 @@ class _Socket(asyncio.Protocol):
         if self._transport is None:
             if not self.is_over:
                 self._early_writes += data
-        elif self._transport.get_write_buffer_size() < MOST_UNREAD_BYTES:
+        elif self._transport.get_write_buffer_size() < MAX_UNREAD_BYTES:
             self._transport.write(data)
 
     def end(self) -> None:

@@ -23,7 +23,7 @@ from typing import IO, Final, NoReturn
 
 from msgspec import json, msgpack
 
-from ipchain.ecosystem.setup import LedgerSetup, setups_of
+from ipchain.ecosystem.setup import LedgerSetup, build_ledger_setups
 from ipchain.errors import IpchainError
 from ipchain.identity.roster import Member, Membership
 from ipchain.live.processes.relayer_process import run_relayer
@@ -31,18 +31,18 @@ from ipchain.live.processes.run_layout import PLUGIN_FAILED, RelayerRequest, Run
 from ipchain.names import Height, OfficeId
 from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.config import NodeConfig
-from ipchain.node.control_messages import packed
-from ipchain.node.keys.confidential import ciphers_of_a_run
+from ipchain.node.control_messages import pack_event
+from ipchain.node.keys.confidential import create_run_ciphers
 from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.start import configure_process, run_node
-from ipchain.node.storage.offline_reader import records_in
+from ipchain.node.storage.offline_reader import read_stored_records
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.office.history import blocks_of
+from ipchain.office.history import list_block_records
 from ipchain.plugins.mistakes import PluginError
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.replayed_events import replayed_events
-from ipchain.scenario_driver.office_setup import office_configs
+from ipchain.recovery.replayed_events import replay_block_events
+from ipchain.scenario_driver.office_setup import build_office_configs
 
 _EPOCH: Final = 1
 _CLEANUP_TIMEOUT_S: Final = 10
@@ -55,7 +55,7 @@ class ForkServer:
         self._scenario = layout.scenario()
         self._layout = layout
         # These keys follow from the seed, so they are not secret. They serve this run only.
-        self._setups = setups_of(self._scenario, "ed25519")
+        self._setups = build_ledger_setups(self._scenario, "ed25519")
         self._ledgers = {name: _LedgerConfig(setup, layout, name) for name, setup in self._setups.items()}
         self._alive: set[int] = set()
 
@@ -113,7 +113,7 @@ class _LedgerConfig:
         self._links = setup.links
         self._signers, self._verifier = setup.keys
         # With the run's name, every ledger can check the commitments of the others.
-        self._ciphers = ciphers_of_a_run(run_layout.network, [office.code for office in scenario.offices])
+        self._ciphers = create_run_ciphers(run_layout.network, [office.code for office in scenario.offices])
         power_of = scenario.consensus.power_of
         members = Membership(tuple(Member(office.code, weight=power_of(office)) for office in scenario.offices))
         self._consortium = Consortium(
@@ -156,10 +156,10 @@ class _LedgerConfig:
 
     def _report_missed_events(self, office: OfficeId, reported_height: Height) -> None:
         """Replay the office's stored blocks, and write the events that its previous process may not have reported."""
-        office_config = office_configs(self._scenario, self._signers, self._verifier, None)[office]
-        blocks = blocks_of(records_in(self._layout.data_of(office)))
-        events = replayed_events(replace(office_config, links=self._links, schema=None), blocks, reported_height)
-        self._layout.missed_events_of(office).write_bytes(msgpack.encode([packed(event) for event in events]))
+        office_config = build_office_configs(self._scenario, self._signers, self._verifier, None)[office]
+        blocks = list_block_records(read_stored_records(self._layout.data_of(office)))
+        events = replay_block_events(replace(office_config, links=self._links, schema=None), blocks, reported_height)
+        self._layout.missed_events_of(office).write_bytes(msgpack.encode([pack_event(event) for event in events]))
 
 
 def _redirect_output(path: Path) -> int:

@@ -39,7 +39,7 @@ class FrameReceiver(Protocol):
 OnFrame = Callable[[OfficeId, OfficeId | None, bytes], None]
 """Called for every published frame with its sender and recipient (None for a broadcast)."""
 
-Key = tuple[int, int, int, OfficeId]
+FrameKey = tuple[int, int, int, OfficeId]
 """The sender's index, instance and sequence number, and the receiver."""
 
 
@@ -90,7 +90,7 @@ class LinkEmulator:
         self._note_lateness = was_late
         self._on_frame = on_frame
         self._is_over = False
-        self._in_flight: dict[Key, _InFlight] = {}
+        self._in_flight: dict[FrameKey, _InFlight] = {}
         """In order of sending."""
 
     def published(self, sender: OfficeId, to: OfficeId | None, frame: bytes) -> None:
@@ -157,7 +157,7 @@ class LinkEmulator:
 
     # ---- delivery --------------------------------------------------------------------------------
 
-    def _arrive(self, now: Micros, *, key: Key, in_flight: _InFlight) -> None:
+    def _arrive(self, now: Micros, *, key: FrameKey, in_flight: _InFlight) -> None:
         if self._in_flight.get(key) is not in_flight:
             return  # dropped in flight
         in_flight.copies -= 1
@@ -179,7 +179,7 @@ class LinkEmulator:
         else:
             self._record_loss(now, in_flight, "stopped")
 
-    def _time_out(self, _now: Micros, *, key: Key, in_flight: _InFlight, due: Micros) -> None:
+    def _time_out(self, _now: Micros, *, key: FrameKey, in_flight: _InFlight, due: Micros) -> None:
         if self._in_flight.get(key) is in_flight and in_flight.due:
             in_flight.due -= 1
             # Date the loss at the due time, because later messages on this link have arrived since.
@@ -189,7 +189,7 @@ class LinkEmulator:
     def _record_loss(self, now: Micros, in_flight: _InFlight, reason: str) -> None:
         self._record(now, Lost(in_flight.sender, in_flight.receiver, in_flight.kind, reason))
 
-    def _remove_if_done(self, key: Key, in_flight: _InFlight) -> None:
+    def _remove_if_done(self, key: FrameKey, in_flight: _InFlight) -> None:
         if not (in_flight.copies or in_flight.due):
             del self._in_flight[key]
 

@@ -13,7 +13,7 @@ from ipchain.identity.keys import Signer
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.event_keys import ALL_LOST
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_keys import public_half, secret_of
+from ipchain.scenario_driver.office_keys import derive_public_key, derive_secret_key
 
 
 class MirroredRing(KeyRing):
@@ -38,8 +38,8 @@ class MirroredRing(KeyRing):
         """Add a key. Its secret is derived from the seed, like all keys of a scenario."""
         super().put(key, signer)
         owner = (self._scenario, self._office, self._role)
-        key_number = next(candidate for candidate in count(1) if public_half(*owner, candidate) == key)
-        self.changes.append(secret_of(*owner, key_number).expose())
+        key_number = next(candidate for candidate in count(1) if derive_public_key(*owner, candidate) == key)
+        self.changes.append(derive_secret_key(*owner, key_number).expose())
         self._on_change()
 
     def lose(self) -> None:

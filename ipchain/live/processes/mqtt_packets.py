@@ -41,7 +41,7 @@ class Publish(NamedTuple):
     number: int
 
 
-class Packets:
+class PacketReader:
     """Splits the byte stream of one connection into packets."""
 
     __slots__ = ("_buffer",)
@@ -95,19 +95,19 @@ def parse_publish(packet: Packet) -> Publish:
     return Publish(body[2:topic_end].decode("utf-8", "replace"), body[payload_start:], identifier)
 
 
-def publish(topic: str, payload: bytes) -> bytes:
+def encode_publish(topic: str, payload: bytes) -> bytes:
     """Encode a PUBLISH that asks for no acknowledgement."""
     encoded_topic = topic.encode()
     body = len(encoded_topic).to_bytes(2, "big") + encoded_topic + payload
     return bytes((PUBLISH << 4,)) + _encode_length(len(body)) + body
 
 
-def acknowledgement(number: int) -> bytes:
+def encode_puback(number: int) -> bytes:
     """Encode the PUBACK for this packet identifier (3.4)."""
     return b"\x40\x02" + number.to_bytes(2, "big")
 
 
-def without_keep_alive(connect: Packet) -> bytes:
+def disable_keep_alive(connect: Packet) -> bytes:
     """Return the CONNECT with a keep-alive of 0, so that the broker never drops a silent client (3.1.2.10)."""
     body = bytearray(connect.body)
     body[_KEEP_ALIVE] = b"\0\0"

@@ -8,7 +8,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.faults import RelayFault
 
 
-class Situation(Struct, frozen=True):
+class RelayerUpdate(Struct, frozen=True):
     """To the relayer, at the start and after every change: what it would know in a simulation.
 
     `first_day` is the legal date at moment 0, after the calendar jumps so far. By ledger, `up` lists the offices that

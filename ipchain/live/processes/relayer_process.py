@@ -13,28 +13,28 @@ from typing import Final
 
 from msgspec import json
 
-from ipchain.ecosystem.ends import End
-from ipchain.ecosystem.relayer import relayer_of
+from ipchain.ecosystem.ends import LinkEnd
+from ipchain.ecosystem.relayer import build_relayer
 from ipchain.ecosystem.second_story import FalseSigners
 from ipchain.ecosystem.setup import LedgerSetup
 from ipchain.identity.key_ring import KeyRing
 from ipchain.live.lateness import LatenessMeter
-from ipchain.live.processes.relayer_messages import Recorded, Report, Situation, WasLate
+from ipchain.live.processes.relayer_messages import Recorded, RelayerUpdate, Report, WasLate
 from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
 from ipchain.live.schedule import RunSchedule
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
-from ipchain.node.control_messages import MOST_TOLD_BYTES, packed, short_address, unpacked
+from ipchain.node.control_messages import MAX_REPLY_BYTES, pack_event, short_address, unpacked
 from ipchain.node.keys.event_keys import replay_changes
 from ipchain.office.queries import Question
 from ipchain.office.state import Request
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Calendar, OnAccepted, OnAnswer
-from ipchain.scenario_driver.office_keys import simulated_network
+from ipchain.scenario_driver.office_keys import format_simulated_network
 from ipchain.scenario_driver.run_calendar import RunCalendar
 
-_UPDATE_DECODER: Final = json.Decoder(Situation)
+_UPDATE_DECODER: Final = json.Decoder(RelayerUpdate)
 
 
 async def run_relayer(
@@ -42,7 +42,7 @@ async def run_relayer(
 ) -> None:
     """Relay from the run's first update until the run closes the connection."""
     with short_address(layout.socket_of(request)) as address:
-        reader, writer = await asyncio.open_unix_connection(address, limit=MOST_TOLD_BYTES)
+        reader, writer = await asyncio.open_unix_connection(address, limit=MAX_REPLY_BYTES)
     loop = asyncio.get_running_loop()
     failures: list[object] = []
 
@@ -60,18 +60,18 @@ async def run_relayer(
     schedule = RunSchedule(_ReportingMeter(report))
     ledger_names = next(link.between for link in scenario.links if link.id == request.link)
     ledgers = {name: _RemoteOffices(setups[name].scenario, layout.of_ledger(name), schedule) for name in ledger_names}
-    first_end, second_end = (End(ledgers[name], setups[name].link(request.link)) for name in ledger_names)
+    first_end, second_end = (LinkEnd(ledgers[name], setups[name].link(request.link)) for name in ledger_names)
 
     rings = {
         (name, office): KeyRing(signer) for name, setup in setups.items() for office, signer in setup.keys[0].items()
     }
     forgers = FalseSigners(scenario, lambda ledger, office: rings[ledger, office])
-    relayer = relayer_of(
+    relayer = build_relayer(
         scenario,
         request.number,
         (first_end, second_end),
         legal_date,
-        lambda moment, event: report(Recorded(moment, packed(event))),
+        lambda moment, event: report(Recorded(moment, pack_event(event))),
         forgers,
     )
     relayer.begin()
@@ -85,7 +85,7 @@ async def run_relayer(
             offices.up = update.up[name]
             offices.free = update.free[name]
         for name, office, changes in update.keys:
-            replay_changes(rings[name, office], simulated_network(setups[name].scenario), office, changes)
+            replay_changes(rings[name, office], format_simulated_network(setups[name].scenario), office, changes)
         for name, packed_event in update.events:
             event = unpacked(packed_event)
             for listener in forgers.listeners(name).get(type(event), ()):

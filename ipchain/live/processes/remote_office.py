@@ -26,9 +26,9 @@ from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
-from ipchain.node.control_server import NAME as CONTROL_SOCKET
+from ipchain.node.control_server import SOCKET_NAME as CONTROL_SOCKET
 from ipchain.rights.view import RightView
-from ipchain.scenario_driver.faults import LEADING
+from ipchain.scenario_driver.faults import LEADER_ROLES
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import BlockCommitted, Event, LeaderChosen, OfficeStarted, OfficeStopped, RoundEntered, SteppedDown
 
@@ -309,7 +309,7 @@ def _ignore(_at: Micros, _event: Event) -> None:
 def _update_status(status: CoreStatus, event: LeaderChosen | RoundEntered | SteppedDown) -> CoreStatus:
     match event:
         case LeaderChosen():
-            return CoreStatus(LEADING[0], event.round, event.office, status.committed)
+            return CoreStatus(LEADER_ROLES[0], event.round, event.office, status.committed)
         case RoundEntered():
             return CoreStatus("follower", event.round, event.leader, status.committed)
         case SteppedDown():

@@ -10,12 +10,12 @@ from msgspec import json
 
 from ipchain.identity.purposes import KeyRole
 from ipchain.live.processes.fork_client import ForkClient, ProcessFailed
-from ipchain.live.processes.relayer_messages import Recorded, Report, Situation
+from ipchain.live.processes.relayer_messages import Recorded, RelayerUpdate, Report
 from ipchain.live.processes.run import ProcessRun
 from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
 from ipchain.live.processes.world import ProcessWorld
 from ipchain.names import Micros, OfficeId
-from ipchain.node.control_messages import packed, short_address, unpacked
+from ipchain.node.control_messages import pack_event, short_address, unpacked
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.trace import (
@@ -117,7 +117,7 @@ class RemoteRelayer:
         self._run.at(now, lambda _now: self._send_update())
 
     def _forward_event(self, ledger: str, now: Micros, event: Event) -> None:
-        self._unsent_events.append((ledger, packed(event)))
+        self._unsent_events.append((ledger, pack_event(event)))
         self._schedule_update(now, event)
 
     def _send_update(self) -> None:
@@ -126,7 +126,7 @@ class RemoteRelayer:
 
         clock = self._run.clock
         worlds = self._worlds.items()
-        update = Situation(
+        update = RelayerUpdate(
             clock.started_ns,
             clock.speed.as_integer_ratio(),
             self._calendar.legal_date(0),

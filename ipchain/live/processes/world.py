@@ -16,7 +16,7 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.live.processes.broker_proxy import BrokerProxy, endpoint_of
+from ipchain.live.processes.broker_proxy import BrokerProxy, build_endpoint
 from ipchain.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.live.processes.link_emulator import LinkEmulator, OnFrame
 from ipchain.live.processes.mirrored_ring import MirroredRing
@@ -26,11 +26,11 @@ from ipchain.live.processes.run_layout import RunLayout
 from ipchain.names import Micros, OfficeId
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import OfficeGone, RequestRefused
-from ipchain.node.storage.offline_reader import records_in
-from ipchain.node.wire.kinds import kinds_of
+from ipchain.node.storage.offline_reader import read_stored_records
+from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.office.confidential_request import ConfidentialRequest
-from ipchain.office.footprint import count_store
-from ipchain.office.history import blocks_of
+from ipchain.office.footprint import measure_store_growth
+from ipchain.office.history import list_block_records
 from ipchain.office.messages import BlockRecord
 from ipchain.office.queries import Question
 from ipchain.office.state import Request
@@ -41,10 +41,10 @@ from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
-from ipchain.scenario_driver.office_setup import signers_and_verifier
+from ipchain.scenario_driver.office_setup import build_signers_and_verifier
 from ipchain.scenario_driver.progress import ReportProgress
 from ipchain.scenario_driver.run_calendar import RunCalendar
-from ipchain.scenario_driver.topology import topology_of
+from ipchain.scenario_driver.topology import build_topology
 from ipchain.trace import (
     ContentsTried,
     DepositShown,
@@ -97,10 +97,10 @@ class ProcessWorld:
         calendar: RunCalendar | None = None,
     ) -> None:
         self.scenario = scenario
-        topology = topology_of(scenario)
+        topology = build_topology(scenario)
         self._offices = topology.offices
         # Ideal signatures cannot be verified across processes.
-        self._signers, self.verifier = signers_and_verifier(scenario, "ed25519")
+        self._signers, self.verifier = build_signers_and_verifier(scenario, "ed25519")
         trace_watchers = watchers(self.verifier) if callable(watchers) else watchers
         self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(trace_watchers, keep_messages=keep_messages)
@@ -162,7 +162,7 @@ class ProcessWorld:
         self.emulator = LinkEmulator(
             self._offices,
             self._network,
-            {kind.code: kind.message.__name__ for kind in kinds_of(self.scenario.consensus.name)},
+            {kind.code: kind.message.__name__ for kind in list_message_kinds(self.scenario.consensus.name)},
             self._run.now,
             at=self._run.at,
             record=self.merger.add,
@@ -173,7 +173,7 @@ class ProcessWorld:
         self._proxies: list[BrokerProxy] = []
         self._broker_restarted_at = 0.0
         for office in self._offices:
-            proxy = self.emulator.receivers[office] = BrokerProxy(office, endpoint_of(broker, office), self.emulator)
+            proxy = self.emulator.receivers[office] = BrokerProxy(office, build_endpoint(broker, office), self.emulator)
             cleanup.push_async_callback(proxy.close)
             self._proxies.append(proxy)
             self.remotes[office] = RemoteOffice(
@@ -381,7 +381,7 @@ class ProcessWorld:
         """Kill the broker. It loses the messages that it has not forwarded."""
         self._broker.kill()
         for proxy in self._proxies:
-            proxy.shut()
+            proxy.disconnect_all()
 
     async def _restart_broker(self) -> None:
         await asyncio.to_thread(self._broker.start)
@@ -412,9 +412,9 @@ class ProcessWorld:
 
         events = [event for office_events in events_by_office for event in office_events]
         for remote in remotes:
-            records = records_in(remote.data)
-            self._ledgers[remote.office] = blocks_of(records)
-            count_store(self.trace.stored, remote.office, records, now)
+            records = read_stored_records(remote.data)
+            self._ledgers[remote.office] = list_block_records(records)
+            measure_store_growth(self.trace.stored, remote.office, records, now)
             if remote.status is None:
                 stopped_office = OfficeAtEnd(remote.office, None, records)
                 record_end_state(ended_at, today, [stopped_office], (), lambda _now, event: events.append(event))

@@ -20,8 +20,8 @@ from urllib.parse import urlsplit
 
 from ipchain.errors import UsageError
 from ipchain.node.broker.errors import BrokerProblem
-from ipchain.node.storage.disk import chown_advice
-from ipchain.text_files import text_in
+from ipchain.node.storage.disk import format_chown_advice
+from ipchain.text_files import decode_text
 
 _DEFAULT_PORTS: Final = {"mqtts": 8883, "mqtt": 1883}
 """URL schemes with their default ports (IANA)."""
@@ -40,7 +40,7 @@ class BrokerAddress:
         return f"{'mqtts' if self.secured else 'mqtt'}://{host}:{self.port}"
 
 
-def broker_address(text: str) -> BrokerAddress:
+def parse_broker_address(text: str) -> BrokerAddress:
     """Parse an address. Raises UsageError, also for a remote broker without TLS."""
     example = "write for example mqtts://broker.example:8883"
     try:
@@ -115,7 +115,9 @@ class Credentials:
                 "take all three again from where the network was made"
             ) from error
         except PermissionError as error:
-            raise BrokerProblem(f"cannot read the credentials in {self.folder}; {chown_advice(self.folder)}") from error
+            raise BrokerProblem(
+                f"cannot read the credentials in {self.folder}; {format_chown_advice(self.folder)}"
+            ) from error
         except OSError as error:
             raise BrokerProblem(
                 f"cannot read the broker's credentials in {self.folder}: {error.strerror or error}; "
@@ -124,9 +126,9 @@ class Credentials:
         return context
 
 
-def pem_in(path: Path) -> bytes:
+def read_pem(path: Path) -> bytes:
     """Read a PEM file and normalise its encoding and line ends, so that TLS libraries accept it. Raises OSError."""
-    return "".join(f"{line.strip()}\n" for line in text_in(path.read_bytes()).splitlines() if line.strip()).encode()
+    return "".join(f"{line.strip()}\n" for line in decode_text(path.read_bytes()).splitlines() if line.strip()).encode()
 
 
 @contextmanager
@@ -135,7 +137,7 @@ def _as_pem(path: Path) -> Iterator[str]:
 
     `ssl` takes a key from a file only, and a temporary file would leave a copy of the key on the disk.
     """
-    if (pem := pem_in(path)) == path.read_bytes():
+    if (pem := read_pem(path)) == path.read_bytes():
         yield str(path)
         return
     read_end, write_end = os.pipe()

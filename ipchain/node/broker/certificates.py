@@ -24,17 +24,17 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKeyTypes
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, pem_in, write_private
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, read_pem, write_private
 from ipchain.node.broker.errors import BrokerProblem
-from ipchain.node.broker.expiry import RENEW
+from ipchain.node.broker.expiry import RENEWAL_ADVICE
 
 REVOKED: Final = "revoked.pem"
 """The certificate revocation list."""
 
-AUTHORITY_LASTS: Final = timedelta(days=3650)
-CERTIFICATE_LASTS: Final = timedelta(days=825)
+AUTHORITY_LIFETIME: Final = timedelta(days=3650)
+CERTIFICATE_LIFETIME: Final = timedelta(days=825)
 
-_CLOCKS_DIFFER: Final = timedelta(hours=1)
+_CLOCK_SKEW: Final = timedelta(hours=1)
 """Certificates are backdated by this much, for computers whose clock is behind."""
 
 
@@ -45,8 +45,8 @@ class Authority:
         """Load the authority. Raises BrokerProblem if it is missing or damaged."""
         self._folder = folder
         try:
-            key = serialization.load_pem_private_key(pem_in(folder / KEY), None)
-            self._certificate = x509.load_pem_x509_certificate(pem_in(folder / AUTHORITY))
+            key = serialization.load_pem_private_key(read_pem(folder / KEY), None)
+            self._certificate = x509.load_pem_x509_certificate(read_pem(folder / AUTHORITY))
             self._revoked = x509.load_pem_x509_crl((folder / REVOKED).read_bytes())
         except OSError as error:
             raise BrokerProblem(
@@ -80,7 +80,7 @@ class Authority:
             decipher_only=False,
         )
         certificate = (
-            _certificate(name, name, key.public_key(), valid_from, valid_from + AUTHORITY_LASTS)
+            _start_certificate(name, name, key.public_key(), valid_from, valid_from + AUTHORITY_LIFETIME)
             .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
             .add_extension(key_usage, critical=True)
             .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(key.public_key()), critical=False)
@@ -99,7 +99,7 @@ class Authority:
         certificate = self._issue(folder, office, ExtendedKeyUsageOID.CLIENT_AUTH, (), now)
         write_private(_issued_path(self._folder, office), certificate)
 
-    def for_broker(self, folder: Path, addresses: Sequence[str], now: datetime | None = None) -> None:
+    def issue_for_broker(self, folder: Path, addresses: Sequence[str], now: datetime | None = None) -> None:
         """Issue a new key and certificate for the broker, which offices reach under these addresses."""
         names = tuple(_parse_general_name(address) for address in dict.fromkeys(addresses))
         self._issue(folder, "broker", ExtendedKeyUsageOID.SERVER_AUTH, names, now)
@@ -112,9 +112,9 @@ class Authority:
         """
         now, certificate = datetime.now(UTC), self._certificate
         valid_from = max(certificate.not_valid_before_utc, self._revoked.last_update_utc)
-        if valid_from <= now and certificate.not_valid_after_utc > now + CERTIFICATE_LASTS + _CLOCKS_DIFFER:
+        if valid_from <= now and certificate.not_valid_after_utc > now + CERTIFICATE_LIFETIME + _CLOCK_SKEW:
             return
-        self._certificate = self._renew(self._certificate, AUTHORITY_LASTS)
+        self._certificate = self._renew(self._certificate, AUTHORITY_LIFETIME)
         self._revoked = _build_revocation_list(self._certificate, self._key, tuple(self._revoked))
         # The list first: after an interruption, the old certificate makes the next call repeat both.
         self.copy_revoked(self._folder)
@@ -122,29 +122,31 @@ class Authority:
 
     def renew_office(self, folder: Path, office: str) -> None:
         """Issue a new certificate for the office's present key, which need not be in the folder."""
-        issued = _read(_issued_path(self._folder, office))
+        issued = _read_certificates(_issued_path(self._folder, office))
         if self._revoked.get_revoked_certificate_by_serial_number(issued[0].serial_number) is not None:
             command = f"ipchain network revoke {office} --folder {shlex.quote(str(self._folder.parent))}"
             raise BrokerProblem(f"the key of {office} is revoked; run '{command}' once more")
         _check_key(folder, issued[0])
-        renewed = self._renew(issued[0], CERTIFICATE_LASTS)
+        renewed = self._renew(issued[0], CERTIFICATE_LIFETIME)
         # Recorded before it is handed out, so that `revoke` finds every certificate of this key.
         write_private(_issued_path(self._folder, office), _encode_certificates(renewed, *issued))
         self._install(folder, renewed)
 
     def renew_broker(self, folder: Path) -> None:
         """Issue a new certificate for the broker's present key and addresses."""
-        current = _read(folder / CERTIFICATE)[0]
+        current = _read_certificates(folder / CERTIFICATE)[0]
         _check_key(folder, current)
-        self._install(folder, self._renew(current, CERTIFICATE_LASTS))
+        self._install(folder, self._renew(current, CERTIFICATE_LIFETIME))
         self.copy_revoked(folder)
 
     def check_serves(self, broker: Path) -> None:
         """Raise BrokerProblem unless the authority is valid today, certified the broker and has all its revocations."""
         if not self._certificate.not_valid_before_utc <= datetime.now(UTC) <= self._certificate.not_valid_after_utc:
-            raise BrokerProblem(f"the authority in {self._folder} is not valid today; check the clock, and {RENEW}")
+            raise BrokerProblem(
+                f"the authority in {self._folder} is not valid today; check the clock, and {RENEWAL_ADVICE}"
+            )
         try:
-            _read(broker / CERTIFICATE)[0].verify_directly_issued_by(self._certificate)
+            _read_certificates(broker / CERTIFICATE)[0].verify_directly_issued_by(self._certificate)
         except (ValueError, InvalidSignature) as error:
             raise BrokerProblem(f"the authority in {self._folder} is of another network; restore this one's") from error
         with suppress(OSError, ValueError):  # a list that cannot be read is replaced
@@ -162,7 +164,7 @@ class Authority:
         builder = x509.RevokedCertificateBuilder().revocation_date(datetime.now(UTC))
         entries = (
             builder.serial_number(certificate.serial_number).build()
-            for certificate in _read(_issued_path(self._folder, office))
+            for certificate in _read_certificates(_issued_path(self._folder, office))
         )
         self._revoked = _build_revocation_list(self._certificate, self._key, (*self._revoked, *entries))
         write_private(self._folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
@@ -186,8 +188,8 @@ class Authority:
             [x509.NameAttribute(NameOID.COMMON_NAME, name), x509.NameAttribute(NameOID.SERIAL_NUMBER, serial_number)]
         )
         builder = (
-            _certificate(
-                subject, self._certificate.subject, key.public_key(), valid_from, valid_from + CERTIFICATE_LASTS
+            _start_certificate(
+                subject, self._certificate.subject, key.public_key(), valid_from, valid_from + CERTIFICATE_LIFETIME
             )
             .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
             .add_extension(x509.ExtendedKeyUsage([role]), critical=False)
@@ -203,7 +205,7 @@ class Authority:
 
     def _renew(self, old: x509.Certificate, lifetime: timedelta) -> x509.Certificate:
         now = datetime.now(UTC)
-        builder = _certificate(old.subject, old.issuer, old.public_key(), now, now + lifetime)
+        builder = _start_certificate(old.subject, old.issuer, old.public_key(), now, now + lifetime)
         for extension in old.extensions:
             if not isinstance(extension.value, x509.SubjectKeyIdentifier):
                 builder = builder.add_extension(extension.value, extension.critical)
@@ -215,20 +217,20 @@ class Authority:
         write_private(folder / AUTHORITY, _encode_certificates(self._certificate))
 
 
-def subject_of(authority: Path, office: str) -> str:
+def read_issued_subject(authority: Path, office: str) -> str:
     """Return the subject of the office's current certificate, in the NATS server's notation."""
-    return _format_subject(_read(_issued_path(authority, office))[0], office)
+    return _format_subject(_read_certificates(_issued_path(authority, office))[0], office)
 
 
-def subject_in(folder: Path, office: str, *, broker: Path) -> str:
-    """Return the subject of the certificate in an office's folder, as `subject_of` does without the authority.
+def read_installed_subject(folder: Path, office: str, *, broker: Path) -> str:
+    """Return the subject of the certificate in an office's folder, as `read_issued_subject` does without the authority.
 
     Raises BrokerProblem if it is on the broker's revocation list, which the NATS server itself does not read.
     """
-    certificate = _read(folder / CERTIFICATE)[0]
+    certificate = _read_certificates(folder / CERTIFICATE)[0]
     remedy = "bring the network's authority back, and start the network again"
     try:
-        revoked = x509.load_pem_x509_crl(pem_in(broker / REVOKED))
+        revoked = x509.load_pem_x509_crl(read_pem(broker / REVOKED))
     except (OSError, ValueError) as error:
         raise BrokerProblem(f"cannot read the revocation list {broker / REVOKED}; {remedy}") from error
     if revoked.get_revoked_certificate_by_serial_number(certificate.serial_number) is not None:
@@ -246,7 +248,7 @@ def _check_key(folder: Path, certificate: x509.Certificate) -> None:
     if not (folder / KEY).exists():
         return
     try:
-        public_key = serialization.load_pem_private_key(pem_in(folder / KEY), None).public_key()
+        public_key = serialization.load_pem_private_key(read_pem(folder / KEY), None).public_key()
     except (OSError, ValueError, TypeError, UnsupportedAlgorithm):
         public_key = None
     if public_key != certificate.public_key():
@@ -260,10 +262,10 @@ def _issued_path(authority: Path, office: str) -> Path:
     return authority / f"{office}.pem"
 
 
-def _read(path: Path) -> list[x509.Certificate]:
+def _read_certificates(path: Path) -> list[x509.Certificate]:
     """Read the certificates in a file, newest first."""
     try:
-        return x509.load_pem_x509_certificates(pem_in(path))
+        return x509.load_pem_x509_certificates(read_pem(path))
     except (OSError, ValueError) as error:
         raise BrokerProblem(
             f"cannot read the certificate {path}; restore it from a backup, or make a new network in another folder"
@@ -274,7 +276,7 @@ def _encode_certificates(*certificates: x509.Certificate) -> bytes:
     return b"".join(certificate.public_bytes(serialization.Encoding.PEM) for certificate in certificates)
 
 
-def _certificate(
+def _start_certificate(
     subject: x509.Name, issuer: x509.Name, key: CertificatePublicKeyTypes, valid_from: datetime, valid_until: datetime
 ) -> x509.CertificateBuilder:
     return (
@@ -283,7 +285,7 @@ def _certificate(
         .issuer_name(issuer)
         .public_key(key)
         .serial_number(x509.random_serial_number())
-        .not_valid_before(valid_from - _CLOCKS_DIFFER)
+        .not_valid_before(valid_from - _CLOCK_SKEW)
         .not_valid_after(valid_until)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(key), critical=False)
     )

@@ -9,11 +9,11 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Final
 
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, pem_in
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, read_pem
 from ipchain.node.broker.errors import BrokerProblem
 
 WARNING_PERIOD: Final = timedelta(days=60)
-RENEW: Final = "run 'ipchain network renew --folder NETWORK' on the broker's computer"
+RENEWAL_ADVICE: Final = "run 'ipchain network renew --folder NETWORK' on the broker's computer"
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,18 +41,18 @@ class Expiry:
         return f"{'expired' if self.has_passed else 'expires'} on {self.at:%Y-%m-%d}"
 
 
-def expiry_of(folder: Path) -> Expiry:
+def read_expiry(folder: Path) -> Expiry:
     """Read the earlier expiry of the certificate and the authority in a credentials folder. Raises BrokerProblem."""
     from cryptography import x509  # noqa: PLC0415 - slow, and not needed without TLS
 
     try:
-        certificates = [x509.load_pem_x509_certificate(pem_in(folder / name)) for name in (CERTIFICATE, AUTHORITY)]
+        certificates = [x509.load_pem_x509_certificate(read_pem(folder / name)) for name in (CERTIFICATE, AUTHORITY)]
     except (OSError, ValueError) as error:
         raise BrokerProblem(f"cannot read {CERTIFICATE} and {AUTHORITY} in {folder}; copy them again") from error
     return Expiry(min(certificate.not_valid_after_utc for certificate in certificates))
 
 
-def expiry_of_peer(connection: ssl.SSLSocket) -> Expiry:
+def read_peer_expiry(connection: ssl.SSLSocket) -> Expiry:
     """Return the expiry of the verified certificate that the peer presented."""
     certificate = connection.getpeercert() or {}
     return Expiry.at_second(ssl.cert_time_to_seconds(str(certificate["notAfter"])))

@@ -6,9 +6,9 @@ from string import Template
 from typing import Final
 
 from ipchain.node.broker.address import write_private
-from ipchain.node.broker.plan import Neighbour, Plan, in_one_line
-from ipchain.node.broker.program import Program
-from ipchain.scenario.files import shipped
+from ipchain.node.broker.plan import BrokerPlan, Neighbour, format_config_path
+from ipchain.node.broker.program import BrokerProgram
+from ipchain.scenario.files import find_shipped_folder
 
 READY: Final = " running"
 """What Mosquitto logs once it is listening."""
@@ -20,12 +20,12 @@ _ACCESS_SECTION: Final = "# ---- access control ----"
 _ANONYMOUS: Final = "listener $port $address\nallow_anonymous true\n"
 
 
-def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[str | Path, ...]:
+def configure(program: BrokerProgram, plan: BrokerPlan, folder: Path, port: int) -> tuple[str | Path, ...]:
     """Write Mosquitto's configuration and ACL into the folder, and return the command that starts it."""
     template = _read_template(_CONFIGURATION)
     if not plan.secured:
         template = template.partition(_ACCESS_SECTION)[0] + _ANONYMOUS
-    folder_path = in_one_line(folder)
+    folder_path = format_config_path(folder)
     configuration = Template(template).substitute(
         user=getpass.getuser(), port=port, address=plan.address, folder=folder_path
     )
@@ -54,4 +54,4 @@ def _format_bridge_acl(network: str, neighbour: Neighbour) -> str:
 
 
 def _read_template(name: str) -> str:
-    return (shipped("nodes") / "broker" / name).read_text(encoding="utf-8")
+    return (find_shipped_folder("nodes") / "broker" / name).read_text(encoding="utf-8")

@@ -13,9 +13,9 @@ from typing import Final
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, write_private
-from ipchain.node.broker.plan import Plan, credentials_of, in_one_line
-from ipchain.node.broker.program import Program
-from ipchain.scenario.files import shipped
+from ipchain.node.broker.plan import BrokerPlan, credentials_of, format_config_path
+from ipchain.node.broker.program import BrokerProgram
+from ipchain.scenario.files import find_shipped_folder
 
 READY: Final = "Server is ready"
 """What the server logs once it is listening."""
@@ -24,15 +24,15 @@ _CONFIGURATION: Final = "nats.conf"
 _ACCESS_SECTION: Final = "# ---- access control ----"
 
 
-def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[str | Path, ...]:
+def configure(program: BrokerProgram, plan: BrokerPlan, folder: Path, port: int) -> tuple[str | Path, ...]:
     """Write the server's configuration into the folder, and return the command that starts it."""
     if plan.neighbours:
         raise UsageError("only Mosquitto fetches from other brokers; install it, or let all offices share one broker")
-    template = (shipped("nodes") / "broker" / _CONFIGURATION).read_text(encoding="utf-8")
+    template = (find_shipped_folder("nodes") / "broker" / _CONFIGURATION).read_text(encoding="utf-8")
     if not plan.secured:
         template = template.partition(_ACCESS_SECTION)[0]
     configuration = Template(template).substitute(
-        store=json.dumps(in_one_line(folder / "store")),
+        store=json.dumps(format_config_path(folder / "store")),
         listen=json.dumps(f"[{plan.address}]:{port}" if ":" in plan.address else f"{plan.address}:{port}"),
         tls=_format_tls_block(folder) if plan.secured else "",
         users="\n".join(_format_users(plan, folder)) if plan.secured else "",
@@ -42,21 +42,21 @@ def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[st
 
 
 def _format_tls_block(folder: Path) -> str:
-    folder_path = in_one_line(folder)
+    folder_path = format_config_path(folder)
     files = {"cert_file": CERTIFICATE, "key_file": KEY, "ca_file": AUTHORITY}
     options = ", ".join(f"{option}: {json.dumps(f'{folder_path}/{name}')}" for option, name in files.items())
     return f"tls {{ {options}, verify_and_map: true }}"
 
 
-def _format_users(plan: Plan, folder: Path) -> Iterator[str]:
-    from ipchain.node.broker.certificates import subject_in, subject_of  # noqa: PLC0415 - slow; only for TLS
+def _format_users(plan: BrokerPlan, folder: Path) -> Iterator[str]:
+    from ipchain.node.broker.certificates import read_installed_subject, read_issued_subject  # noqa: PLC0415 - slow; only for TLS
 
     authority = folder.parent / "authority"
     for office in plan.clients:
         if authority.exists():
-            subject = subject_of(authority, office)
+            subject = read_issued_subject(authority, office)
         else:  # It is stored offline.
-            subject = subject_in(credentials_of(folder.parent, office).folder, office, broker=folder)
+            subject = read_installed_subject(credentials_of(folder.parent, office).folder, office, broker=folder)
         yield _format_user(plan.network, office, subject)
 
 

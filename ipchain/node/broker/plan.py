@@ -12,7 +12,7 @@ from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials, is_loopback
 
 LOOPBACK: Final = "127.0.0.1"
-EVERYWHERE: Final = ("0.0.0.0", "::")  # noqa: S104 - named so that it can be told apart
+WILDCARD_ADDRESSES: Final = ("0.0.0.0", "::")  # noqa: S104 - named so that it can be told apart
 """Wildcard addresses: a server can listen on them, but clients need another."""
 
 OPERATOR: Final = OfficeId("operator")
@@ -30,7 +30,7 @@ class Neighbour:
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class BrokerPlan:
     """The settings of a broker. `network` is the prefix of every topic; the broker listens on `address`.
 
     `secured` requires certificates and binds topics to them. Without it every local user may read and write all topics,
@@ -59,9 +59,9 @@ class Plan:
             )
 
     @property
-    def reached_here(self) -> str:
+    def local_address(self) -> str:
         """The address under which this computer reaches the broker."""
-        return LOOPBACK if self.address in EVERYWHERE else self.address
+        return LOOPBACK if self.address in WILDCARD_ADDRESSES else self.address
 
     @property
     def clients(self) -> tuple[OfficeId, ...]:
@@ -69,7 +69,7 @@ class Plan:
         return (*self.offices, OPERATOR)
 
 
-def in_one_line(path: Path) -> str:
+def format_config_path(path: Path) -> str:
     """Format a path for a configuration file. Raises UsageError if it has a quote or an unprintable character."""
     text = str(path.absolute())
     if not text.isprintable() or '"' in text:

@@ -21,7 +21,7 @@ from ipchain.errors import invariant
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
-from ipchain.node.broker.expiry import RENEW, Expiry, expiry_of, expiry_of_peer
+from ipchain.node.broker.expiry import RENEWAL_ADVICE, Expiry, read_expiry, read_peer_expiry
 
 TIMEOUT_S: Final = 20
 """The timeout for every reply, unless `set_timeout` changes it."""
@@ -84,7 +84,7 @@ class ProbeConnection:
 
     def broker_expiry(self) -> Expiry | None:
         """Return when the broker's certificate expires; None without TLS."""
-        return expiry_of_peer(self._socket) if isinstance(self._socket, ssl.SSLSocket) else None
+        return read_peer_expiry(self._socket) if isinstance(self._socket, ssl.SSLSocket) else None
 
     def acknowledge_late(self) -> None:
         """Delay the next TCP acknowledgement, as on a busy connection.
@@ -207,7 +207,7 @@ _ALERTS: Final = {
     "CERTIFICATE_REQUIRED": "it asks for a certificate; name the folder with the office's credentials",
     "HANDSHAKE_FAILURE": "it asks for a certificate; name the folder with the office's credentials",
     "UNKNOWN_CA": "this certificate is from another authority; take the one this network's authority has issued",
-    "CERTIFICATE_EXPIRED": f"this certificate has expired; {RENEW}, and copy the new one here",
+    "CERTIFICATE_EXPIRED": f"this certificate has expired; {RENEWAL_ADVICE}, and copy the new one here",
     "CERTIFICATE_REVOKED": "this certificate was revoked; ask the network's operator for a new one",
     "UNSUPPORTED_CERTIFICATE": "this certificate is not an office's; take the one in the office's own folder",
 }
@@ -283,9 +283,12 @@ def _diagnose_certificate(
     if error.verify_code == _NOT_YET_VALID:
         return BrokerUnreachable, f"its certificate is not valid yet, because {clock}; set the clock"
     if error.verify_code == _EXPIRED:
-        if (local_expiry := expiry_of(credentials.folder)).has_passed:
-            return BrokerUnreachable, f"the certificates {local_expiry} ({clock}); {RENEW}, and copy the new ones here"
-        return BrokerUnreachable, f"the broker's certificate has expired ({clock}); {RENEW}"
+        if (local_expiry := read_expiry(credentials.folder)).has_passed:
+            return (
+                BrokerUnreachable,
+                f"the certificates {local_expiry} ({clock}); {RENEWAL_ADVICE}, and copy the new ones here",
+            )
+        return BrokerUnreachable, f"the broker's certificate has expired ({clock}); {RENEWAL_ADVICE}"
     if error.verify_code in _WRONG_NAME:
         return ConnectFailed, "its certificate is for another name; use the --address given to 'ipchain network up'"
     return ConnectFailed, f"it is another network's broker ({error.verify_message})"

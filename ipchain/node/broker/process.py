@@ -40,7 +40,7 @@ def start(arguments: Sequence[str | Path], log: Path) -> Process:
     return Process(child.pid, _read_state_and_start(child.pid)[1])
 
 
-def started_for(folder: Path) -> tuple[tuple[Process, tuple[str, ...]], ...]:
+def find_processes_for_folder(folder: Path) -> tuple[tuple[Process, tuple[str, ...]], ...]:
     """Find the session leaders that have a path in this folder among their arguments, with these arguments.
 
     Finds processes of `start`, but none started from a terminal. Empty on a system without /proc.
@@ -70,13 +70,13 @@ def is_running(process: Process) -> bool:
 
 def kill(process: Process, timeout_s: float = 30) -> None:
     """Send SIGKILL and wait until the process has exited."""
-    _signal(process, signal.SIGKILL)
+    _send_signal(process, signal.SIGKILL)
     wait(process, timeout_s)
 
 
 def end(process: Process, timeout_s: float = 30) -> None:
     """Send SIGTERM, then SIGKILL after the timeout, and wait until the process has exited."""
-    _signal(process, signal.SIGTERM)
+    _send_signal(process, signal.SIGTERM)
     if not wait(process, timeout_s):
         kill(process)
 
@@ -84,7 +84,7 @@ def end(process: Process, timeout_s: float = 30) -> None:
 def reload(process: Process) -> bool:
     """Send SIGHUP. Returns False if the process has exited or belongs to another user."""
     try:
-        _signal(process, signal.SIGHUP)
+        _send_signal(process, signal.SIGHUP)
     except PermissionError:
         return False
     return is_running(process)
@@ -100,7 +100,7 @@ def wait(process: Process, timeout_s: float) -> bool:
     return True
 
 
-def _signal(process: Process, number: signal.Signals) -> None:
+def _send_signal(process: Process, number: signal.Signals) -> None:
     if is_running(process):
         with contextlib.suppress(ProcessLookupError):
             os.kill(process.pid, number)

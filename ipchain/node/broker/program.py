@@ -24,14 +24,14 @@ class Make(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Program:
+class BrokerProgram:
     """An installed broker program."""
 
     make: Make
     path: Path
 
 
-PREFERENCE: Final = "IPCHAIN_BROKER_PROGRAM"
+PREFERENCE_VARIABLE: Final = "IPCHAIN_BROKER_PROGRAM"
 """The environment variable that chooses the broker where neither a flag nor an existing network does."""
 
 _SBIN: Final = "/usr/sbin:/usr/local/sbin:/opt/homebrew/sbin"
@@ -41,8 +41,8 @@ _INSTALL: Final = {
 }
 
 
-def find_program(wanted: Make | None = None) -> Program:
-    """Find the wanted broker, else the one in `PREFERENCE`, else the best one installed.
+def find_program(wanted: Make | None = None) -> BrokerProgram:
+    """Find the wanted broker, else the one in `PREFERENCE_VARIABLE`, else the best one installed.
 
     Raises BrokerMissing, and UsageError if the variable names no broker.
     """
@@ -51,15 +51,15 @@ def find_program(wanted: Make | None = None) -> Program:
     for kind in candidates:
         path = shutil.which(kind) or shutil.which(kind, path=f"{sysconfig.get_path('scripts')}:{_SBIN}")
         if path:
-            return Program(kind, Path(path))
+            return BrokerProgram(kind, Path(path))
     raise BrokerMissing(wanted or "broker", "install " + ", or ".join(_INSTALL[kind] for kind in candidates))
 
 
 def _read_preference() -> Make | None:
-    name = os.environ.get(PREFERENCE, "")
+    name = os.environ.get(PREFERENCE_VARIABLE, "")
     if not name:
         return None
     for kind in Make:
         if name.lower() in {kind.name.lower(), kind.value}:
             return kind
-    raise UsageError(f'{PREFERENCE} is "{name}"; set it to mosquitto or nats')
+    raise UsageError(f'{PREFERENCE_VARIABLE} is "{name}"; set it to mosquitto or nats')

@@ -21,9 +21,9 @@ from ipchain.node.broker import mosquitto, nats, process
 from ipchain.node.broker.address import CERTIFICATE, BrokerAddress, Credentials
 from ipchain.node.broker.errors import BrokerRefused, PortTaken
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.node.broker.plan import LOOPBACK, Plan, credentials_of
+from ipchain.node.broker.plan import LOOPBACK, BrokerPlan, credentials_of
 from ipchain.node.broker.process import Process
-from ipchain.node.broker.program import Make, Program, find_program
+from ipchain.node.broker.program import BrokerProgram, Make, find_program
 
 _TIMEOUT_S: Final = 60
 _POLL_S: Final = 0.005
@@ -47,7 +47,7 @@ def running_broker(
     anything, and connections are cheaper. Raises BrokerProblem.
     """
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    plan = Plan(network, offices, secured=secured)
+    plan = BrokerPlan(network, offices, secured=secured)
     if secured:
         issue_credentials(folder, plan)
     with ReservedPort(plan.address) as port:
@@ -60,7 +60,7 @@ def running_broker(
 
 
 def issue_credentials(
-    folder: Path, plan: Plan, known_as: str | None = None, *, home: str = "broker", renew_broker: bool = False
+    folder: Path, plan: BrokerPlan, known_as: str | None = None, *, home: str = "broker", renew_broker: bool = False
 ) -> None:
     """Create the authority and the certificates of the broker and its clients, as far as they are missing.
 
@@ -83,7 +83,9 @@ def issue_credentials(
     is_first = not authority_folder.exists() and not (folder / "broker" / CERTIFICATE).exists()
     authority = Authority.make(authority_folder, plan.network) if is_first else Authority(authority_folder)
     if is_new or renew_broker:
-        authority.for_broker(folder / home, (known_as or plan.reached_here, plan.reached_here, LOOPBACK, "localhost"))
+        authority.issue_for_broker(
+            folder / home, (known_as or plan.local_address, plan.local_address, LOOPBACK, "localhost")
+        )
     for client_folder, name in missing_clients.items():
         authority.for_office(client_folder, name)
 
@@ -91,7 +93,7 @@ def issue_credentials(
 class RunningBroker:
     """A broker owned by this process. `log` is the file with its output."""
 
-    def __init__(self, program: Program, plan: Plan, folder: Path, port: int) -> None:
+    def __init__(self, program: BrokerProgram, plan: BrokerPlan, folder: Path, port: int) -> None:
         self.program = program
         self.host = plan.address
         self.port = port
@@ -146,13 +148,13 @@ class RunningBroker:
             self._guard = None
 
 
-def configure_broker(program: Program, plan: Plan, folder: Path, port: int) -> tuple[str | Path, ...]:
+def configure_broker(program: BrokerProgram, plan: BrokerPlan, folder: Path, port: int) -> tuple[str | Path, ...]:
     """Write the broker's configuration into this folder and return the command that starts it."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     return _CONFIGURE[program.make](program, plan, folder, port)
 
 
-def start_broker(program: Program, plan: Plan, folder: Path, port: int, log: Path) -> Process:
+def start_broker(program: BrokerProgram, plan: BrokerPlan, folder: Path, port: int, log: Path) -> Process:
     """Configure the broker in this folder, start it and wait until it listens. Raises BrokerRefused, PortTaken."""
     arguments = configure_broker(program, plan, folder, port)
     log_offset = log.stat().st_size if log.exists() else 0
@@ -164,7 +166,7 @@ def start_broker(program: Program, plan: Plan, folder: Path, port: int, log: Pat
 
 
 def _wait_until_it_listens(
-    program: Program, plan: Plan, port: int, broker: Process, log: Path, log_offset: int
+    program: BrokerProgram, plan: BrokerPlan, port: int, broker: Process, log: Path, log_offset: int
 ) -> None:
     deadline = time.monotonic() + _TIMEOUT_S
     while True:
@@ -174,7 +176,7 @@ def _wait_until_it_listens(
             file.seek(log_offset)
             output = file.read().decode("utf-8", "replace")
         if not is_running:
-            raise _refusal(program, plan, port, output, log)
+            raise _build_start_error(program, plan, port, output, log)
         if _READY[program.make] in output:
             return
         if time.monotonic() > deadline:
@@ -182,7 +184,7 @@ def _wait_until_it_listens(
         time.sleep(_POLL_S)
 
 
-def _refusal(program: Program, plan: Plan, port: int, output: str, log: Path) -> BrokerRefused:
+def _build_start_error(program: BrokerProgram, plan: BrokerPlan, port: int, output: str, log: Path) -> BrokerRefused:
     if "address already in use" in output.lower():
         return PortTaken(plan.address, port)
     log_tail = " / ".join(line.strip() for line in output.splitlines()[-_QUOTED_LINES:]) or "it said nothing"

@@ -3,7 +3,7 @@
 Read `consortium` first.
 
     card = make_keys(folder, "pacific", office, passphrase)              # once for each office
-    consortium = consortium_of("pacific", scenario, {card.office: card.keys for card in cards})
+    consortium = build_consortium("pacific", scenario, {card.office: card.keys for card in cards})
     write_consortium(path, consortium)                                   # one file, copied to every office
 
     consortium = read_consortium(path)                                   # at every start
@@ -19,7 +19,13 @@ from importlib import import_module
 from typing import TYPE_CHECKING
 
 from ipchain.node.keys.cards import Card, read_card
-from ipchain.node.keys.consortium import ConsortiumFile, consortium_of, read_consortium, renewed, write_consortium
+from ipchain.node.keys.consortium import (
+    ConsortiumFile,
+    build_consortium,
+    read_consortium,
+    renew_consortium,
+    write_consortium,
+)
 from ipchain.node.keys.errors import KeyRefused
 
 if TYPE_CHECKING:
@@ -29,13 +35,13 @@ __all__ = [
     "Card",
     "ConsortiumFile",
     "KeyRefused",
-    "consortium_of",
+    "build_consortium",
     "make_keys",
     "open_cipher",
     "open_signer",
     "read_card",
     "read_consortium",
-    "renewed",
+    "renew_consortium",
     "write_consortium",
 ]
 

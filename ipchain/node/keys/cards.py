@@ -11,15 +11,23 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.encoding import digest, encode
-from ipchain.identity.did import did_of
+from ipchain.identity.did import format_did
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import PUBLIC_KEYS_PURPOSE, KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
-from ipchain.node.keys.key_text import ROLES, did, format_one, key_lines, public_keys, text_of, tree_in
+from ipchain.node.keys.key_text import (
+    ROLES,
+    format_key_lines,
+    parse_format_version,
+    parse_office_did,
+    parse_public_keys,
+    parse_yaml_tree,
+    read_bounded,
+)
 from ipchain.problems import InvalidValue, Problem, ScenarioError
-from ipchain.scenario.yaml.forms import Form, form
+from ipchain.scenario.yaml.forms import Form, open_form
 
 NAME: Final = "public-keys.yaml"
 """The card's name in the folder of the keys."""
@@ -47,14 +55,14 @@ def fingerprint(raw: bytes) -> str:
     return " ".join(digits[start : start + 4] for start in range(0, 16, 4))
 
 
-def card_text(card: Card, seeds: dict[KeyRole, Secret]) -> str:
+def format_card(card: Card, seeds: dict[KeyRole, Secret]) -> str:
     """Format the card's file, signed with every key."""
     lines = [
         f"# The public keys of {card.office} in the network '{card.network}'. Nothing here is secret.",
         "# Give this file to the network's administrator.",
         f"{_FORMAT}: 1",
-        f"did: {did_of(card.network, card.office)}",
-        *key_lines(card.keys),
+        f"did: {format_did(card.network, card.office)}",
+        *format_key_lines(card.keys),
         "signed:",
     ]
     for role, secret in seeds.items():
@@ -66,7 +74,9 @@ def card_text(card: Card, seeds: dict[KeyRole, Secret]) -> str:
 def read_card(path: Path) -> Card:
     """Read a card. Raises ScenarioError with every problem and its location, or ComputerError."""
     problems: list[Problem] = []
-    file = form(tree_in(text_of(path), str(path)), "an office's card", (_FORMAT, "did", *ROLES, "signed"), problems)
+    file = open_form(
+        parse_yaml_tree(read_bounded(path), str(path)), "an office's card", (_FORMAT, "did", *ROLES, "signed"), problems
+    )
     card = _parse_card(file) if file else None
     if problems or card is None:
         raise ScenarioError(problems)
@@ -74,9 +84,9 @@ def read_card(path: Path) -> Card:
 
 
 def _parse_card(file: Form) -> Card | None:
-    file.value(_FORMAT, format_one)
-    identity = file.value("did", did)
-    keys = public_keys(file, {})
+    file.value(_FORMAT, parse_format_version)
+    identity = file.value("did", parse_office_did)
+    keys = parse_public_keys(file, {})
     signatures = file.part("signed", ROLES)
     if identity is None or keys is None or signatures is None:
         return None
@@ -99,4 +109,4 @@ def _verify_signature(card: Card, role: KeyRole, text: str) -> bytes | InvalidVa
 
 
 def _encode_statement(card: Card) -> bytes:
-    return encode((did_of(card.network, card.office), *(card.keys.of(role) for role in KeyRole)))
+    return encode((format_did(card.network, card.office), *(card.keys.of(role) for role in KeyRole)))

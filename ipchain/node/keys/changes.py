@@ -17,16 +17,22 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
-from ipchain.identity.did import did_of
+from ipchain.identity.did import format_did
 from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedChange
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
-from ipchain.node.keys.key_text import did, format_one, public_key, text_of, tree_in
+from ipchain.node.keys.key_text import (
+    parse_format_version,
+    parse_office_did,
+    parse_public_key,
+    parse_yaml_tree,
+    read_bounded,
+)
 from ipchain.problems import InvalidValue, Problem, ScenarioError
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, known_codes
-from ipchain.scenario.data.st3 import listed_offices
-from ipchain.scenario.yaml.forms import Form, form, make_choice_parser, one_of
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file
+from ipchain.scenario.data.st3 import load_st3_offices
+from ipchain.scenario.yaml.forms import Form, make_choice_parser, make_enum_parser, open_form
 from ipchain.scenario.yaml.values import parse_whole_number
 
 CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "signed")
@@ -36,7 +42,7 @@ _OWN_SIGNERS: Final = ("old", "new", "recovery")
 _SIGNATURE: Final = re.compile(rf"[0-9a-f]{{{2 * SIGNATURE_BYTES}}}", re.ASCII)
 
 
-def change_text(network: str, signed: SignedChange) -> str:
+def format_change_file(network: str, signed: SignedChange) -> str:
     """Format a key change as a file of its own."""
     change = signed.change
     verb = "replaces" if isinstance(change, RotateKey) else "revokes"
@@ -44,15 +50,15 @@ def change_text(network: str, signed: SignedChange) -> str:
         f"# {change.office} {verb} its {change.role.value} key in the network '{network}'. Nothing here is secret.",
         "# Give this file to the network's administrator.",
         f"{_FORMAT}: 1",
-        *change_lines(network, signed),
+        *format_change_lines(network, signed),
     ]
     return "\n".join(lines) + "\n"
 
 
-def change_lines(network: str, signed: SignedChange) -> Iterator[str]:
+def format_change_lines(network: str, signed: SignedChange) -> Iterator[str]:
     """Yield the YAML lines of a key change."""
     change = signed.change
-    yield f"did: {did_of(network, change.office)}"
+    yield f"did: {format_did(network, change.office)}"
     yield f"change: {'rotate' if isinstance(change, RotateKey) else 'revoke'}"
     yield f"role: {change.role.value}"
     yield f"old: {change.old.hex()}"
@@ -70,24 +76,26 @@ def change_lines(network: str, signed: SignedChange) -> Iterator[str]:
 def read_change(path: Path) -> tuple[str, SignedChange]:
     """Read the network and the key change from a file. Raises ScenarioError with every problem, or ComputerError."""
     problems: list[Problem] = []
-    file = form(tree_in(text_of(path), str(path)), "a change of a key", (_FORMAT, *CHANGE_KEYS), problems)
+    file = open_form(
+        parse_yaml_tree(read_bounded(path), str(path)), "a change of a key", (_FORMAT, *CHANGE_KEYS), problems
+    )
     if file is not None:
-        file.value(_FORMAT, format_one)
-    parsed = change_of(file) if file is not None else None
+        file.value(_FORMAT, parse_format_version)
+    parsed = parse_key_change(file) if file is not None else None
     if problems or parsed is None:
         raise ScenarioError(problems)
     return parsed
 
 
-def change_of(file: Form) -> tuple[str, SignedChange] | None:
+def parse_key_change(file: Form) -> tuple[str, SignedChange] | None:
     """Parse the network and the key change in a mapping. Return None after reporting a problem."""
-    identity = file.value("did", did)
+    identity = file.value("did", parse_office_did)
     kind = file.value("change", make_choice_parser(("rotate", "revoke")))
-    role = file.value("role", one_of(KeyRole))
-    old = file.value("old", public_key)
-    new = file.value("new", public_key, needed=kind == "rotate")
+    role = file.value("role", make_enum_parser(KeyRole))
+    old = file.value("old", parse_public_key)
+    new = file.value("new", parse_public_key, needed=kind == "rotate")
     contested_after = file.value("contested_after", parse_whole_number, needed=False)
-    signers = (*_OWN_SIGNERS, *known_codes(), *listed_offices(), *ALL_INVENTED_CODES)
+    signers = (*_OWN_SIGNERS, *list_offices_with_file(), *load_st3_offices(), *ALL_INVENTED_CODES)
     signed = file.part("signed", signers)
     if identity is None or kind is None or role is None or old is None or signed is None:
         return None

@@ -30,17 +30,17 @@ from ipchain.identity.confidential import (
     Fingerprint,
     Opening,
     TextCipher,
-    Unread,
+    UnreadableReason,
     Vault,
-    commitment_of,
-    padded,
-    unpadded,
+    compute_commitment,
+    pad_opening,
+    unpad_opening,
 )
 from ipchain.identity.keys import domain
 from ipchain.identity.secret import Secret
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import OfficeId
-from ipchain.node.keys.key_file import public_half
+from ipchain.node.keys.key_file import derive_public_key
 
 _KEY_BYTES: Final = 32
 _NONCE_BYTES: Final = 24
@@ -91,12 +91,12 @@ class SealingCipher:
         commitment = self.commit(about, opening)
         key, nonce = randombytes(_KEY_BYTES), randombytes(_NONCE_BYTES)
         ciphertext = crypto_aead_xchacha20poly1305_ietf_encrypt(
-            padded(opening), self._associated(about, commitment), nonce, key
+            pad_opening(opening), self._associated(about, commitment), nonce, key
         )
         keys = tuple((reader, self._reader_boxes[reader].encrypt(key)) for reader in sorted(set(readers)))
         return Contents(commitment, keys, nonce + ciphertext)
 
-    def open(self, about: bytes, contents: Contents) -> Opening | Unread:
+    def open(self, about: bytes, contents: Contents) -> Opening | UnreadableReason:
         """Decrypt the contents with this office's keys."""
         sealed = dict(contents.keys).get(self.office)
         if sealed is None:
@@ -111,7 +111,7 @@ class SealingCipher:
             raw = crypto_aead_xchacha20poly1305_ietf_decrypt(
                 ciphertext, self._associated(about, contents.commitment), nonce, key
             )
-            opening = unpadded(raw)
+            opening = unpad_opening(raw)
         except (CryptoError, EncodingError):
             return "unreadable"
         return opening if self.fits(about, contents, opening) else "not-as-committed"
@@ -122,7 +122,7 @@ class SealingCipher:
 
     def commit(self, about: bytes, opening: Opening) -> bytes:
         """Return the commitment to a text."""
-        return commitment_of(self._network, about, opening)
+        return compute_commitment(self._network, about, opening)
 
     def fits(self, about: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
         """True when the entry was committed to exactly this text."""
@@ -147,11 +147,11 @@ class SealingCipher:
         raise TypeError("a cipher is never pickled or copied")
 
 
-def ciphers_of_a_run(network: str, offices: Sequence[OfficeId]) -> dict[OfficeId, TextCipher]:
+def create_run_ciphers(network: str, offices: Sequence[OfficeId]) -> dict[OfficeId, TextCipher]:
     """Create a cipher for each office of a live run, with random keys that are never stored.
 
     Unlike signing keys, they do not follow from the seed in the run's folder, so texts stay secret after the run.
     """
     keys = {office: Secret(randombytes(_KEY_BYTES)) for office in offices}
-    readers = {office: public_half(key) for office, key in keys.items()}
+    readers = {office: derive_public_key(key) for office, key in keys.items()}
     return {office: SealingCipher(office, network, (key,), readers) for office, key in keys.items()}

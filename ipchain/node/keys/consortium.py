@@ -24,29 +24,43 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import encode
 from ipchain.errors import UsageError, invariant
-from ipchain.identity.did import NETWORK_NAME, did_of
+from ipchain.identity.did import NETWORK_NAME, format_did
 from ipchain.identity.key_changes import SignedChange
-from ipchain.identity.key_history import REASONS, KeyHistory, Renewal, Tenure, changed, first_keys
+from ipchain.identity.key_history import (
+    REASONS,
+    KeyHistory,
+    Renewal,
+    Tenure,
+    apply_key_change,
+    build_initial_key_history,
+)
 from ipchain.identity.keys import Verifier
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Member, Membership
 from ipchain.names import Height, OfficeId
 from ipchain.node.keys.cards import fingerprint
-from ipchain.node.keys.changes import CHANGE_KEYS, change_lines, change_of
-from ipchain.node.keys.key_text import ROLES, format_one, key_lines, public_keys, text_of, tree_in
+from ipchain.node.keys.changes import CHANGE_KEYS, format_change_lines, parse_key_change
+from ipchain.node.keys.key_text import (
+    ROLES,
+    format_key_lines,
+    parse_format_version,
+    parse_public_keys,
+    parse_yaml_tree,
+    read_bounded,
+)
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.scenario.describing.writer import self_contained
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored, load_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import refuse_for_real_offices
-from ipchain.scenario.yaml.forms import Form, form
-from ipchain.scenario.yaml.guard import MOST_BYTES
+from ipchain.scenario.unsupported import refuse_for_real_offices
+from ipchain.scenario.yaml.forms import Form, open_form
+from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
 from ipchain.scenario.yaml.tree import ListNode
-from ipchain.scenario.yaml.values import free_text, parse_bool, parse_whole_number
-from ipchain.scenario.yaml.writing import quoted
+from ipchain.scenario.yaml.values import parse_bool, parse_free_text, parse_whole_number
+from ipchain.scenario.yaml.writing import quote_if_needed
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,14 +85,14 @@ class ConsortiumFile:
     @property
     def began(self) -> KeyHistory:
         """The keys before any change."""
-        return first_keys(self.network, self.members)
+        return build_initial_key_history(self.network, self.members)
 
     @property
     def history(self) -> KeyHistory:
         """Every key, by height. Raises InvariantViolation for a change that its signatures do not allow."""
         history = self.began
         for change in self.changes:
-            history, reason = changed(history, change.signed, change.after, change.after + 1)
+            history, reason = apply_key_change(history, change.signed, change.after, change.after + 1)
             invariant(not reason, "keys.changes-are-allowed", reason=reason, after=change.after)
         return history
 
@@ -137,7 +151,7 @@ class ConsortiumFile:
         return EpochMembers(Membership(tuple(members)), history.verifier_at(height))
 
 
-def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, PublicKeys]) -> ConsortiumFile:
+def build_consortium(network: str, scenario: Scenario, members: Mapping[OfficeId, PublicKeys]) -> ConsortiumFile:
     """Build the consortium that runs this scenario. Raises UsageError if offices and keys do not match."""
     refuse_for_real_offices(scenario)
     if scenario.compare is not None:
@@ -155,7 +169,7 @@ def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, P
     return ConsortiumFile(network, {office: members[office] for office in offices}, load_text(full_text))
 
 
-def renewed(consortium: ConsortiumFile, signed: Sequence[SignedChange], after: Height) -> ConsortiumFile:
+def renew_consortium(consortium: ConsortiumFile, signed: Sequence[SignedChange], after: Height) -> ConsortiumFile:
     """Return the consortium with these key changes in force after this block. Raises UsageError if not allowed.
 
     Without changes, the last renewal moves to this block.
@@ -172,7 +186,7 @@ def renewed(consortium: ConsortiumFile, signed: Sequence[SignedChange], after: H
         )
     history = consortium.history
     for signed_change in signed:
-        history, reason = changed(history, signed_change, after, after + 1)
+        history, reason = apply_key_change(history, signed_change, after, after + 1)
         if reason:
             change = signed_change.change
             raise UsageError(f"{change.office} cannot change its {change.role.value} key: {REASONS[reason]}")
@@ -195,9 +209,9 @@ def write_consortium(path: Path, consortium: ConsortiumFile) -> None:
     from ipchain.node.storage.atomic_files import put_file  # noqa: PLC0415 - a verifier reads this file without SQLite
     from ipchain.node.storage.disk import FolderOnDisk  # noqa: PLC0415
 
-    text = consortium_text(consortium).encode()
-    if len(text) > MOST_BYTES:
-        message = f"the consortium file would have {len(text):,} bytes; {MOST_BYTES:,} are allowed"
+    text = format_consortium(consortium).encode()
+    if len(text) > MAX_DATA_FILE_BYTES:
+        message = f"the consortium file would have {len(text):,} bytes; {MAX_DATA_FILE_BYTES:,} are allowed"
         raise UsageError(f"{message}. Take steps out of the scenario")
     put_file(FolderOnDisk(path.parent), path.name, text)
     # The user who runs the office must be able to read it.
@@ -206,20 +220,20 @@ def write_consortium(path: Path, consortium: ConsortiumFile) -> None:
 
 def read_consortium(path: Path) -> ConsortiumFile:
     """Read a consortium file. Raises ScenarioError with every problem and its location, or ComputerError."""
-    return consortium_in(text_of(path), str(path))
+    return parse_consortium(read_bounded(path), str(path))
 
 
-def consortium_in(text: bytes, path: str) -> ConsortiumFile:
+def parse_consortium(text: bytes, path: str) -> ConsortiumFile:
     """Parse a consortium file; `path` only names it in messages. Raises ScenarioError."""
     problems: list[Problem] = []
-    file = form(tree_in(text, path), "a consortium file", _KEYS, problems)
+    file = open_form(parse_yaml_tree(text, path), "a consortium file", _KEYS, problems)
     consortium = _parse_file(file, path) if file else None
     if problems or consortium is None:
         raise ScenarioError(problems)
     return consortium
 
 
-def consortium_text(consortium: ConsortiumFile) -> str:
+def format_consortium(consortium: ConsortiumFile) -> str:
     """Format the file. The same consortium always gives the same text."""
     lines = [
         f"# The consortium '{consortium.network}': who takes part, with which public keys, and what is played.",
@@ -230,23 +244,23 @@ def consortium_text(consortium: ConsortiumFile) -> str:
         "members:",
     ]
     for office, keys in consortium.members.items():
-        lines += [f"  {office}:", f"    did: {did_of(consortium.network, office)}"]
-        lines += [f"    {line}" for line in key_lines(keys)]
+        lines += [f"  {office}:", f"    did: {format_did(consortium.network, office)}"]
+        lines += [f"    {line}" for line in format_key_lines(keys)]
     lines += ["changes:"] if consortium.changes else []
     for change in consortium.changes:
         lines.append(f"  - after: {change.after}")
         lines += [f"    {_NEW_TURNS}: yes"] if change.begins_epoch else []
-        lines += [f"    {line}" for line in change_lines(consortium.network, change.signed)]
-    lines += [f"name: {quoted(consortium.scenario.name)}", "scenario: |"]
+        lines += [f"    {line}" for line in format_change_lines(consortium.network, change.signed)]
+    lines += [f"name: {quote_if_needed(consortium.scenario.name)}", "scenario: |"]
     lines += [f"  {line}" if line else "" for line in consortium.scenario.source.decode().split("\n")]
     return "\n".join(lines)
 
 
 def _parse_file(file: Form, path: str) -> ConsortiumFile | None:
-    file.value(_FORMAT, format_one)
+    file.value(_FORMAT, parse_format_version)
     network = file.value("network", _parse_network_name)
     epoch = file.value("epoch", parse_whole_number)
-    name = file.value("name", free_text)
+    name = file.value("name", parse_free_text)
     text = file.value("scenario", str)
     if network is None or name is None or text is None:
         return None
@@ -278,16 +292,16 @@ def _parse_renewals(file: Form, network: str, initial_keys: Mapping[OfficeId, Pu
     if not isinstance(node, ListNode):
         file.problems.append(Problem("E206", node.spot, "'changes' is a list", "write '- after: ...'"))
         return
-    history = first_keys(network, initial_keys)
+    history = build_initial_key_history(network, initial_keys)
     previous_height = -1
     for item in node.items:
-        fields = form(item, "a change of a key", ("after", _NEW_TURNS, *CHANGE_KEYS), file.problems)
+        fields = open_form(item, "a change of a key", ("after", _NEW_TURNS, *CHANGE_KEYS), file.problems)
         after = fields.value("after", parse_whole_number) if fields else None
-        parsed = change_of(fields) if fields else None
+        parsed = parse_key_change(fields) if fields else None
         if fields is None or after is None or parsed is None:
             continue
         change_network, signed_change = parsed
-        history, reason = changed(history, signed_change, after, after + 1)
+        history, reason = apply_key_change(history, signed_change, after, after + 1)
         if change_network != network or reason or after < previous_height:
             explanation = REASONS[reason] if reason else "it is of another network, or out of order"
             file.problems.append(Problem("E206", item.spot, f"this change is not allowed: {explanation}"))
@@ -299,10 +313,10 @@ def _parse_member(members: Form, network: str, office: OfficeId, seen: dict[byte
     member = members.part(office, ("did", *ROLES))
     if member is None:
         return None
-    did = did_of(network, office)
+    did = format_did(network, office)
     mismatch = InvalidValue("E206", f"this is not the name of {office} in the network '{network}'", f"write '{did}'")
     member.value("did", lambda text: did if text == did else mismatch)
-    return public_keys(member, seen)
+    return parse_public_keys(member, seen)
 
 
 def _parse_network_name(text: str) -> str | InvalidValue:

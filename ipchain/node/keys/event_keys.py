@@ -1,6 +1,6 @@
 """An office's keys that can change on the ledger: their files and key rings.
 
-    secret = new_event_key(folder, "pacific", office, passphrase)       # durable before it is announced
+    secret = create_event_key(folder, "pacific", office, passphrase)       # durable before it is announced
     keys = event_keys(folder, consortium, office, signer, passphrase)   # at every start
 
 The ledger alone decides which key signs, so a crash at any moment loses nothing. A replaced key may be deleted.
@@ -20,8 +20,8 @@ from nacl.bindings import randombytes
 
 from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError
-from ipchain.identity.did import did_of
-from ipchain.identity.key_changes import act_of_change, change_of_act, decode_key_act, encode_key_act
+from ipchain.identity.did import format_did
+from ipchain.identity.key_changes import decode_key_act, encode_key_act, to_key_act, to_signed_change
 from ipchain.identity.key_history import KeyHistory, Renewal, Tenure
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer, Signer
@@ -30,8 +30,24 @@ from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
 from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.keys.key_file import MODERATE, Cost, Label, claims, public_half, sealed, unsealed
-from ipchain.node.keys.key_store import FILES, NEXT, ON_LEDGER, later, later_names, open_file, private
+from ipchain.node.keys.key_file import (
+    MODERATE_COST,
+    Cost,
+    Label,
+    derive_public_key,
+    encode_test_key,
+    names_public_key,
+    seal_key,
+)
+from ipchain.node.keys.key_store import (
+    KEY_FILES,
+    LEDGER_KEY_ROLES,
+    NEXT_KEY_FILES,
+    check_private,
+    format_later_prefix,
+    list_later_key_files,
+    open_file,
+)
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 
@@ -64,34 +80,36 @@ class EventKeys:
         return self.consensus_ring if role is KeyRole.CONSENSUS else self.ring
 
 
-def packed(keys: EventKeys) -> bytes:
+def pack_event_keys(keys: EventKeys) -> bytes:
     """Encode the public keys and their changes, for a replay without the consortium file."""
     initial_keys = keys.began
     members = tuple((office, role.value, tenures[0].key) for (office, role), tenures in initial_keys.tenures.items())
-    acts = ((renewal, *encode_key_act(act_of_change(renewal.signed))) for renewal in keys.renewals)
+    acts = ((renewal, *encode_key_act(to_key_act(renewal.signed))) for renewal in keys.renewals)
     changes = tuple(
         (renewal.after, _BEGINS_EPOCH * renewal.begins_epoch + verb, payload) for renewal, verb, payload in acts
     )
     return encode((initial_keys.network, members, changes))
 
 
-def unpacked(raw: bytes, ring: KeyRing) -> EventKeys:
+def unpack_event_keys(raw: bytes, ring: KeyRing) -> EventKeys:
     """Decode the keys, and use `ring` for both roles. Raises EncodingError for invalid bytes."""
     network, members, changes = decode(raw, _PACKED)
     tenures = {(office, KeyRole(role)): (Tenure(key, 0),) for office, role, key in members}
     renewals = (
-        Renewal(after, change_of_act(decode_key_act(verb.removeprefix(_BEGINS_EPOCH), payload)), _BEGINS_EPOCH in verb)
+        Renewal(
+            after, to_signed_change(decode_key_act(verb.removeprefix(_BEGINS_EPOCH), payload)), _BEGINS_EPOCH in verb
+        )
         for after, verb, payload in changes
     )
     return EventKeys(KeyHistory(network, tenures), tuple(renewals), ring, ring)
 
 
-def new_event_key(
+def create_event_key(
     folder: Path,
     network: str,
     office: OfficeId,
     passphrase: Secret | None,
-    cost: Cost = MODERATE,
+    cost: Cost = MODERATE_COST,
     role: KeyRole = KeyRole.EVENT,
 ) -> Secret:
     """Create another key for a role that changes on the ledger, in a file named after its public key.
@@ -99,13 +117,13 @@ def new_event_key(
     Raises ComputerError if it cannot be written.
     """
     secret = Secret(randombytes(32))
-    label = Label(did_of(network, office), role)
+    label = Label(format_did(network, office), role)
     disk = FolderOnDisk(folder)
     try:
         disk.make()
-        private(disk, folder, ())
-        content = unsealed(secret, label) if passphrase is None else sealed(secret, label, passphrase, cost)
-        disk.create(f"{later(role)}{public_half(secret).hex()[:16]}.json", content)
+        check_private(disk, folder, ())
+        content = encode_test_key(secret, label) if passphrase is None else seal_key(secret, label, passphrase, cost)
+        disk.create(f"{format_later_prefix(role)}{derive_public_key(secret).hex()[:16]}.json", content)
         disk.sync()
     except OSError as error:
         raise ComputerError(f"cannot make a key in {folder}: {error.strerror}") from error
@@ -124,14 +142,14 @@ def open_event_key(
 ) -> Secret:
     """Find and open the secret key for this public key, in any file of the folder. Raises KeyRefused."""
     disk = FolderOnDisk(folder)
-    for name in (FILES[role], NEXT[role], *later_names(disk, role)):
-        if name in disk.names() and claims(disk.read(name), key):
+    for name in (KEY_FILES[role], NEXT_KEY_FILES[role], *list_later_key_files(disk, role)):
+        if name in disk.names() and names_public_key(disk.read(name), key):
             return open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
     remedy = "name the folder that has it, or let the recovery key agree with '--recovery'"
     raise KeyRefused("absent", folder, f"the {role.value} key that counts for {office} is not here", remedy)
 
 
-def event_keys(
+def load_event_keys(
     folder: Path,
     consortium: ConsortiumFile,
     office: OfficeId,
@@ -146,10 +164,10 @@ def event_keys(
     if any(entered == tenure.key for tenure in consortium.history.tenures[office, KeyRole.CONSENSUS]):
         entered = b""  # the consortium file has it, and may have a later one
     keys = EventKeys(consortium.began, consortium.changes, KeyRing(signer), KeyRing(signer), entered)
-    for role in ON_LEDGER:
-        for name in later_names(disk, role):
+    for role in LEDGER_KEY_ROLES:
+        for name in list_later_key_files(disk, role):
             secret = open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
-            put(keys.ring_of(role), network, office, secret)
+            add_to_ring(keys.ring_of(role), network, office, secret)
     return keys
 
 
@@ -162,9 +180,9 @@ def note_entered(folder: Path, key: bytes) -> None:
         raise ComputerError(f"cannot write in {folder}: {error.strerror}") from error
 
 
-def put(ring: KeyRing, network: str, office: OfficeId, secret: Secret) -> None:
+def add_to_ring(ring: KeyRing, network: str, office: OfficeId, secret: Secret) -> None:
     """Add a secret key to the ring."""
-    ring.put(public_half(secret), Ed25519Signer(office, network, secret.expose()))
+    ring.put(derive_public_key(secret), Ed25519Signer(office, network, secret.expose()))
 
 
 def replay_changes(ring: KeyRing, network: str, office: OfficeId, changes: Iterable[bytes]) -> None:
@@ -173,4 +191,4 @@ def replay_changes(ring: KeyRing, network: str, office: OfficeId, changes: Itera
         if change == ALL_LOST:
             ring.lose()
         else:
-            put(ring, network, office, Secret(change))
+            add_to_ring(ring, network, office, Secret(change))

@@ -30,13 +30,13 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused, Reason
-from ipchain.text_files import BYTE_ORDER_MARKS, text_in
+from ipchain.text_files import BYTE_ORDER_MARKS, decode_text
 
-MOST_BYTES: Final = 4_096
+MAX_KEY_FILE_BYTES: Final = 4_096
 """A key file has about 700."""
 
-MOST_OPS: Final = 10
-MOST_MEMORY_BYTES: Final = 1 << 30
+MAX_OPS: Final = 10
+MAX_MEMORY_BYTES: Final = 1 << 30
 
 _SEED_BYTES: Final = 32
 _NONCE_BYTES: Final = 24
@@ -51,10 +51,10 @@ class Cost:
     memory_bytes: int
 
 
-MODERATE: Final = Cost(argon2id.OPSLIMIT_MODERATE, argon2id.MEMLIMIT_MODERATE)
+MODERATE_COST: Final = Cost(argon2id.OPSLIMIT_MODERATE, argon2id.MEMLIMIT_MODERATE)
 """3 passes over 256 MiB: about a second."""
 
-LEAST: Final = Cost(argon2id.OPSLIMIT_MIN, argon2id.MEMLIMIT_MIN)
+MIN_COST: Final = Cost(argon2id.OPSLIMIT_MIN, argon2id.MEMLIMIT_MIN)
 """No protection against guessing; for tests."""
 
 
@@ -101,7 +101,7 @@ class Unsealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     purpose: str
 
 
-def sealed(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERATE) -> bytes:
+def seal_key(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERATE_COST) -> bytes:
     """Encrypt a key with the passphrase, and return its file.
 
     A passphrase with a byte order mark is decoded as text, so that it can also be typed.
@@ -118,7 +118,7 @@ def sealed(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERA
         aead="xchacha20poly1305-ietf",
         nonce=randombytes(_NONCE_BYTES).hex(),
         ciphertext="",
-        public_key=public_half(secret).hex(),
+        public_key=derive_public_key(secret).hex(),
         did=label.did,
         purpose=label.role.value,
     )
@@ -129,29 +129,29 @@ def sealed(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERA
 
 
 def _normalise_passphrase(line: bytes) -> bytes:
-    return text_in(line, "cp1252").rstrip("\r\ufffd").encode()
+    return decode_text(line, "cp1252").rstrip("\r\ufffd").encode()
 
 
-def unsealed(secret: Secret, label: Label) -> bytes:
+def encode_test_key(secret: Secret, label: Label) -> bytes:
     """Return the file of an unencrypted test key."""
     return _encode_file(
         Unsealed(
             version=1,
             test=True,
             seed=secret.expose().hex(),
-            public_key=public_half(secret).hex(),
+            public_key=derive_public_key(secret).hex(),
             did=label.did,
             purpose=label.role.value,
         )
     )
 
 
-def opened(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, test_keys: bool) -> Secret:
+def open_key_file(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, test_keys: bool) -> Secret:
     """Open the key in the file, which must have the label's owner and role. Raises KeyRefused.
 
     `test_keys` also accepts an unencrypted key.
     """
-    remedy = if_lost(label, path.parent)
+    remedy = describe_lost_key_remedy(label, path.parent)
     reader = _KeyFileReader(path, remedy)
     stored = reader.read(raw)
     reader.check(
@@ -168,47 +168,50 @@ def opened(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, t
         secret = reader.unlocked(stored, passphrase)
     public_key = reader.from_hex("public_key", stored.public_key, _SEED_BYTES)
     reader.check(
-        public_half(secret) == public_key, "inconsistent", "the public key is not that of the secret one", remedy
+        derive_public_key(secret) == public_key, "inconsistent", "the public key is not that of the secret one", remedy
     )
     return secret
 
 
-def claims(raw: bytes, public_key: bytes) -> bool:
+def names_public_key(raw: bytes, public_key: bytes) -> bool:
     """Whether this key file names this public key. Nothing is decrypted."""
     try:
-        return msgspec.json.decode(text_in(raw[:MOST_BYTES]), type=Sealed | Unsealed).public_key == public_key.hex()
+        return (
+            msgspec.json.decode(decode_text(raw[:MAX_KEY_FILE_BYTES]), type=Sealed | Unsealed).public_key
+            == public_key.hex()
+        )
     except (msgspec.DecodeError, UnicodeDecodeError):
         return False
 
 
-def public_half(secret: Secret) -> bytes:
+def derive_public_key(secret: Secret) -> bytes:
     """Derive the Ed25519 public key of a seed, 32 bytes."""
     return SigningKey(secret.expose()).verify_key.encode()
 
 
-def option_for_keys(folder: Path) -> str:
+def find_key_option(folder: Path) -> str:
     """Return the option that a suggested command needs to open these keys; empty unless they are test keys."""
     for path in filter(Path.is_file, folder.glob("*.key.json")):
         with suppress(OSError, msgspec.DecodeError, UnicodeDecodeError), path.open("rb") as file:
-            msgspec.json.decode(text_in(file.read(MOST_BYTES)), type=Unsealed)
+            msgspec.json.decode(decode_text(file.read(MAX_KEY_FILE_BYTES)), type=Unsealed)
             return " --test-keys"
     return ""
 
 
-def replacing_command(office: str, role: KeyRole, keys: Path, consortium: str = "FILE") -> str:
+def format_replacement_command(office: str, role: KeyRole, keys: Path, consortium: str = "FILE") -> str:
     """Format the command that replaces a key in the folder `keys` by means of the recovery key."""
     folder, file = shlex.quote(str(keys)), shlex.quote(consortium)
     command = f"ipchain node rotate {office} {role.value} --keys {folder} --recovery FOLDER --consortium {file}"
-    return command + option_for_keys(keys)
+    return command + find_key_option(keys)
 
 
-def if_lost(label: Label, folder: Path) -> str:
+def describe_lost_key_remedy(label: Label, folder: Path) -> str:
     """Describe the remedy for a key file that is missing or damaged."""
     restore = "restore the file from a backup"
     office = label.did.rpartition(":")[2]
     if label.role is KeyRole.RECOVERY:
         return restore
-    return f"{restore}, or replace the key: {replacing_command(office, label.role, folder)}"
+    return f"{restore}, or replace the key: {format_replacement_command(office, label.role, folder)}"
 
 
 class _KeyFileReader:
@@ -227,9 +230,9 @@ class _KeyFileReader:
         raise KeyRefused(reason, self._path, problem, remedy) from None
 
     def read(self, raw: bytes) -> Sealed | Unsealed:
-        self.check(len(raw) <= MOST_BYTES, "malformed", f"{len(raw):,} bytes are no key file", self._remedy)
+        self.check(len(raw) <= MAX_KEY_FILE_BYTES, "malformed", f"{len(raw):,} bytes are no key file", self._remedy)
         try:
-            return msgspec.json.decode(text_in(raw), type=Sealed | Unsealed)
+            return msgspec.json.decode(decode_text(raw), type=Sealed | Unsealed)
         except msgspec.ValidationError as error:
             self.refuse("malformed", f"not a key file of this version ({error})", self._remedy)
         except (msgspec.DecodeError, UnicodeDecodeError):
@@ -237,9 +240,9 @@ class _KeyFileReader:
 
     def unlocked(self, stored: Sealed, passphrase: Secret | None) -> Secret:
         # Check the cost first: a file from elsewhere could demand hours, or all memory.
-        in_bounds = LEAST.ops <= stored.ops <= MOST_OPS and LEAST.memory_bytes <= stored.mem <= MOST_MEMORY_BYTES
+        in_bounds = MIN_COST.ops <= stored.ops <= MAX_OPS and MIN_COST.memory_bytes <= stored.mem <= MAX_MEMORY_BYTES
         problem = f"it asks for {stored.ops} passes over {stored.mem:,} bytes"
-        allowed = f"at most {MOST_OPS} over {MOST_MEMORY_BYTES:,} are allowed: {self._remedy}"
+        allowed = f"at most {MAX_OPS} over {MAX_MEMORY_BYTES:,} are allowed: {self._remedy}"
         self.check(in_bounds, "cost", problem, allowed)
         self.from_hex("salt", stored.salt, argon2id.SALTBYTES)
         nonce = self.from_hex("nonce", stored.nonce, _NONCE_BYTES)

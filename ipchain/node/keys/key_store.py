@@ -14,34 +14,46 @@ from typing import Final
 from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError, UsageError
-from ipchain.identity.did import did_of
+from ipchain.identity.did import format_did
 from ipchain.identity.office_signer import OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
-from ipchain.node.keys.cards import NAME, Card, card_text
+from ipchain.node.keys.cards import NAME, Card, format_card
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.keys.key_file import MODERATE, Cost, Label, claims, if_lost, opened, public_half, sealed, unsealed
+from ipchain.node.keys.key_file import (
+    MODERATE_COST,
+    Cost,
+    Label,
+    derive_public_key,
+    describe_lost_key_remedy,
+    encode_test_key,
+    names_public_key,
+    open_key_file,
+    seal_key,
+)
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 
-FILES: Final = {role: f"{role.value}.key.json" for role in KeyRole}
+KEY_FILES: Final = {role: f"{role.value}.key.json" for role in KeyRole}
 """The name of each key's file in the office's folder."""
 
-NEXT: Final = {role: f"{role.value}.next.json" for role in KeyRole}
+NEXT_KEY_FILES: Final = {role: f"{role.value}.next.json" for role in KeyRole}
 """The file name of each pending key, which will replace the current one."""
 
 _FORMER_PREFIX: Final = "reading.until-"
 """The prefix of the files of former reading keys. The start of the succeeding public key follows."""
 
 
-ON_LEDGER: Final = (KeyRole.EVENT, KeyRole.CONSENSUS)
+LEDGER_KEY_ROLES: Final = (KeyRole.EVENT, KeyRole.CONSENSUS)
 """Keys with which a process signs, and that can change while it runs."""
 
 
-def make_keys(folder: Path, network: str, office: OfficeId, passphrase: Secret | None, cost: Cost = MODERATE) -> Card:
+def make_keys(
+    folder: Path, network: str, office: OfficeId, passphrase: Secret | None, cost: Cost = MODERATE_COST
+) -> Card:
     """Make the keys of an office, sealed with the passphrase; without one they are test keys.
 
     Raises UsageError if a key exists already, ComputerError if they cannot be written.
@@ -49,17 +61,17 @@ def make_keys(folder: Path, network: str, office: OfficeId, passphrase: Secret |
     disk = FolderOnDisk(folder)
     try:
         disk.make()
-        private(disk, folder, ())
-        if existing := sorted({NAME, *FILES.values()} & {*disk.names()}):
+        check_private(disk, folder, ())
+        if existing := sorted({NAME, *KEY_FILES.values()} & {*disk.names()}):
             raise UsageError(
                 f"{folder / existing[0]} is there already; keys are never written over, so name a new folder"
             )
         seeds = {role: Secret(randombytes(32)) for role in KeyRole}
-        card = Card(network, office, PublicKeys(*(public_half(secret) for secret in seeds.values())))
-        files = {NAME: card_text(card, seeds).encode()}
+        card = Card(network, office, PublicKeys(*(derive_public_key(secret) for secret in seeds.values())))
+        files = {NAME: format_card(card, seeds).encode()}
         for role, secret in seeds.items():
-            label = Label(did_of(network, office), role)
-            files[FILES[role]] = _encode_key_file(secret, label, passphrase, cost)
+            label = Label(format_did(network, office), role)
+            files[KEY_FILES[role]] = _encode_key_file(secret, label, passphrase, cost)
         _create_all(disk, files)
     except OSError as error:
         raise ComputerError(f"cannot make keys in {folder}: {error.strerror}") from error
@@ -120,14 +132,14 @@ def open_cipher(
     names = FolderOnDisk(folder).names()
     keys = consortium.history.keys_at(role, consortium.epochs[-1])
     secrets = []
-    if office in keys and (FILES[role] in names or NEXT[role] in names):
+    if office in keys and (KEY_FILES[role] in names or NEXT_KEY_FILES[role] in names):
         secrets.append(_open_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys))
 
     # Keys changed on the ledger are stored beside the first; each decrypts the texts of its period.
-    later_files = later_names(FolderOnDisk(folder), role)
+    later_files = list_later_key_files(FolderOnDisk(folder), role)
     other_files = [*_list_former_files(FolderOnDisk(folder)), *later_files]
-    if later_files and FILES[role] in names:
-        other_files.append(FILES[role])
+    if later_files and KEY_FILES[role] in names:
+        other_files.append(KEY_FILES[role])
     secrets += [open_file(folder, name, network, office, role, passphrase, test_keys=test_keys) for name in other_files]
     return SealingCipher(office, network, tuple(secrets), keys)
 
@@ -144,65 +156,73 @@ def _open_current_key(
     """Open the key that the consortium file names. If that is the pending key, it replaces the old file."""
     wanted = consortium.key_of(office, role)
     disk = FolderOnDisk(folder)
-    if NEXT[role] in disk.names() and wanted is not None and claims(disk.read(NEXT[role]), wanted):
+    if (
+        NEXT_KEY_FILES[role] in disk.names()
+        and wanted is not None
+        and names_public_key(disk.read(NEXT_KEY_FILES[role]), wanted)
+    ):
         open_key(folder, consortium.network, office, role, passphrase, test_keys=test_keys, waiting=True)
-        if role is KeyRole.READING and FILES[role] in disk.names():
-            disk.rename(FILES[role], f"{_FORMER_PREFIX}{wanted.hex()[:16]}.json")
-        disk.rename(NEXT[role], FILES[role])
+        if role is KeyRole.READING and KEY_FILES[role] in disk.names():
+            disk.rename(KEY_FILES[role], f"{_FORMER_PREFIX}{wanted.hex()[:16]}.json")
+        disk.rename(NEXT_KEY_FILES[role], KEY_FILES[role])
         disk.sync()
     # The consortium file may name a key that was first changed on the ledger.
-    newer = later_names(disk, role) if wanted is not None else []
-    name = next((candidate for candidate in newer if claims(disk.read(candidate), wanted or b"")), FILES[role])
+    newer = list_later_key_files(disk, role) if wanted is not None else []
+    name = next(
+        (candidate for candidate in newer if names_public_key(disk.read(candidate), wanted or b"")), KEY_FILES[role]
+    )
     secret = open_file(folder, name, consortium.network, office, role, passphrase, test_keys=test_keys)
-    if public_half(secret) != wanted:
+    if derive_public_key(secret) != wanted:
         quantifier = "no" if wanted is None else "another"
         problem = f"the consortium file has {quantifier} {role.value} key for {office}"
         tenures = consortium.history.tenures.get((office, role), ())
         remedy = "use the newest of both, the same at every office"
-        if all(public_half(secret) != tenure.key for tenure in tenures):
+        if all(derive_public_key(secret) != tenure.key for tenure in tenures):
             remedy = f"keys and file are of two networks, or the file is older; {remedy}"
-        raise KeyRefused("stranger", folder / FILES[role], problem, remedy)
+        raise KeyRefused("stranger", folder / KEY_FILES[role], problem, remedy)
     return secret
 
 
-def next_key(
-    folder: Path, network: str, office: OfficeId, role: KeyRole, passphrase: Secret | None, cost: Cost = MODERATE
+def create_next_key(
+    folder: Path, network: str, office: OfficeId, role: KeyRole, passphrase: Secret | None, cost: Cost = MODERATE_COST
 ) -> Secret:
     """Create the pending key that will replace one of this office's, once a consortium file names it.
 
     Raises UsageError if one is pending already, ComputerError if it cannot be written.
     """
     secret = Secret(randombytes(32))
-    label = Label(did_of(network, office), role)
+    label = Label(format_did(network, office), role)
     disk = FolderOnDisk(folder)
     try:
         # The folder is missing after a lost disk.
         disk.make()
-        private(disk, folder, ())
-        disk.create(NEXT[role], _encode_key_file(secret, label, passphrase, cost))
+        check_private(disk, folder, ())
+        disk.create(NEXT_KEY_FILES[role], _encode_key_file(secret, label, passphrase, cost))
         disk.sync()
     except FileExistsError:
-        raise UsageError(f"{folder / NEXT[role]} waits already; remove it to make another") from None
+        raise UsageError(f"{folder / NEXT_KEY_FILES[role]} waits already; remove it to make another") from None
     except OSError as error:
         raise ComputerError(f"cannot make a key in {folder}: {error.strerror}") from error
     return secret
 
 
-def seal_again(
-    folder: Path, network: str, office: OfficeId, passphrase: Secret, new: Secret, cost: Cost = MODERATE
+def change_passphrase(
+    folder: Path, network: str, office: OfficeId, passphrase: Secret, new: Secret, cost: Cost = MODERATE_COST
 ) -> tuple[str, ...]:
     """Encrypt the folder's keys under a new passphrase, and return their file names. Safe to repeat if interrupted.
 
     Raises KeyRefused if neither passphrase opens a key; then nothing was changed.
     """
     disk = FolderOnDisk(folder)
-    names = {name: role for files in (FILES, NEXT) for role, name in files.items() if name in disk.names()}
+    names = {
+        name: role for files in (KEY_FILES, NEXT_KEY_FILES) for role, name in files.items() if name in disk.names()
+    }
     names |= dict.fromkeys(_list_former_files(disk), KeyRole.READING)
-    names |= {name: role for role in KeyRole for name in later_names(disk, role)}
+    names |= {name: role for role in KeyRole for name in list_later_key_files(disk, role)}
     resealed_files: dict[str, bytes] = {}
     for name, role in names.items():
         secret = _open_with_either(folder, name, network, office, role, (passphrase, new))
-        resealed_files[name] = sealed(secret, Label(did_of(network, office), role), new, cost)
+        resealed_files[name] = seal_key(secret, Label(format_did(network, office), role), new, cost)
     try:
         for name, content in resealed_files.items():
             put_file(disk, name, content)
@@ -237,7 +257,7 @@ def open_key(
 
     `waiting` selects the pending key instead of the current one.
     """
-    name = (NEXT if waiting else FILES)[role]
+    name = (NEXT_KEY_FILES if waiting else KEY_FILES)[role]
     return open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
 
 
@@ -252,29 +272,33 @@ def open_file(
     test_keys: bool = False,
 ) -> Secret:
     """Open the key in the file of this name. Raises like `open_key`."""
-    path, label = folder / name, Label(did_of(network, office), role)
+    path, label = folder / name, Label(format_did(network, office), role)
     disk = FolderOnDisk(folder)
     try:
-        private(disk, folder, (path.name,))
+        check_private(disk, folder, (path.name,))
         raw = disk.read(path.name)
     except FileNotFoundError:
         keygen = f"ipchain node keygen {office} --network {network} --keys {shlex.quote(str(folder))}"
         keygen_advice = f"name the folder of the keys with --keys; a new office makes them with: {keygen}"
-        remedy = keygen_advice if {NAME, *FILES.values()}.isdisjoint(disk.names()) else if_lost(label, folder)
+        remedy = (
+            keygen_advice
+            if {NAME, *KEY_FILES.values()}.isdisjoint(disk.names())
+            else describe_lost_key_remedy(label, folder)
+        )
         raise KeyRefused("absent", path, "there is no such key", remedy) from None
     except OSError as error:
         raise ComputerError(f"cannot read {path}: {error.strerror}") from error
-    return opened(raw, path, label, passphrase, test_keys=test_keys)
+    return open_key_file(raw, path, label, passphrase, test_keys=test_keys)
 
 
-def later(role: KeyRole) -> str:
+def format_later_prefix(role: KeyRole) -> str:
     """Return the file name prefix of keys that were changed on the ledger."""
     return f"{role.value}.since-"
 
 
-def later_names(disk: FolderOnDisk, role: KeyRole) -> list[str]:
+def list_later_key_files(disk: FolderOnDisk, role: KeyRole) -> list[str]:
     """List the files of keys that were changed on the ledger."""
-    return sorted(name for name in disk.names() if name.startswith(later(role)))
+    return sorted(name for name in disk.names() if name.startswith(format_later_prefix(role)))
 
 
 def _list_former_files(disk: FolderOnDisk) -> list[str]:
@@ -283,10 +307,10 @@ def _list_former_files(disk: FolderOnDisk) -> list[str]:
 
 
 def _encode_key_file(secret: Secret, label: Label, passphrase: Secret | None, cost: Cost) -> bytes:
-    return unsealed(secret, label) if passphrase is None else sealed(secret, label, passphrase, cost)
+    return encode_test_key(secret, label) if passphrase is None else seal_key(secret, label, passphrase, cost)
 
 
-def private(disk: FolderOnDisk, folder: Path, names: tuple[str, ...]) -> None:
+def check_private(disk: FolderOnDisk, folder: Path, names: tuple[str, ...]) -> None:
     """Raise KeyRefused if other users can read these files, or the folder."""
     if exposed := disk.exposure(names):
         raise KeyRefused("exposed", folder, "others may know these keys", exposed)

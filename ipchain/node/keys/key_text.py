@@ -12,15 +12,15 @@ from typing import Final
 from nacl.bindings import crypto_core_ed25519_is_valid_point
 
 from ipchain.errors import ComputerError
-from ipchain.identity.did import parts_of
+from ipchain.identity.did import parse_did
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, Problem, truncate
 from ipchain.scenario.yaml.forms import Form
-from ipchain.scenario.yaml.guard import MOST_BYTES
+from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
 from ipchain.scenario.yaml.tree import Node, read_tree
-from ipchain.text_files import text_in
+from ipchain.text_files import decode_text
 
 ROLES: Final = tuple(role.value for role in KeyRole)
 
@@ -28,18 +28,18 @@ _LINE_END: Final = re.compile(r"\r*\n|\r")
 _PUBLIC_KEY: Final = re.compile(r"[0-9a-f]{64}", re.ASCII)
 
 
-def key_lines(keys: PublicKeys) -> Iterator[str]:
+def format_key_lines(keys: PublicKeys) -> Iterator[str]:
     """Yield one line for each role, such as `event: 5f0a...`."""
     for role in KeyRole:
         yield f"{role.value}: {keys.of(role).hex()}"
 
 
-def public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
+def parse_public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
     """Parse the keys of one office. Return None after reporting a missing or invalid key.
 
     `seen` has every key of the file so far, with its location: one key never has two roles or two owners.
     """
-    keys_by_role = {role: form.value(role.value, public_key) for role in KeyRole}
+    keys_by_role = {role: form.value(role.value, parse_public_key) for role in KeyRole}
     earlier_problem_count = len(form.problems)
     for role, key in keys_by_role.items():
         entry = form.node.entry(role.value)
@@ -59,14 +59,14 @@ def public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
     return PublicKeys(*valid_keys)
 
 
-def did(text: str) -> tuple[str, OfficeId] | InvalidValue:
+def parse_office_did(text: str) -> tuple[str, OfficeId] | InvalidValue:
     """Parse a DID into its network and office."""
-    return parts_of(text) or InvalidValue(
+    return parse_did(text) or InvalidValue(
         "E206", f"'{truncate(text)}' names no office", "write 'did:ipchain:NETWORK:EM'"
     )
 
 
-def public_key(text: str) -> bytes | InvalidValue:
+def parse_public_key(text: str) -> bytes | InvalidValue:
     """Parse a valid Ed25519 public key of 32 bytes."""
     if _PUBLIC_KEY.fullmatch(text) is None:
         message = f"'{truncate(text, 20)}' is not a public key"
@@ -77,24 +77,24 @@ def public_key(text: str) -> bytes | InvalidValue:
     return key
 
 
-def text_of(path: Path) -> bytes:
+def read_bounded(path: Path) -> bytes:
     """Read a file, but only enough for the YAML size limit to refuse it in any encoding. Raises ComputerError."""
     try:
         with path.open("rb") as file:
-            return file.read(4 * (MOST_BYTES + 2))
+            return file.read(4 * (MAX_DATA_FILE_BYTES + 2))
     except OSError as error:
         raise ComputerError(f"{path} cannot be read: {error.strerror}") from error
 
 
-def tree_in(raw: bytes, name: str) -> Node:
+def parse_yaml_tree(raw: bytes, name: str) -> Node:
     """Parse YAML in any usual encoding, also with an e-mail's line ends and quoting. Raises ScenarioError."""
-    lines = _LINE_END.split(text_in(raw, "cp1252"))
+    lines = _LINE_END.split(decode_text(raw, "cp1252"))
     while any(lines) and all(line.startswith(">") for line in lines if line):
         lines = [line[1:].removeprefix(" ") for line in lines]
     return read_tree("\n".join(lines).encode(), name)
 
 
-def format_one(text: str) -> int | InvalidValue:
+def parse_format_version(text: str) -> int | InvalidValue:
     """Parse the version of a file format. Only version 1 exists."""
     return (
         1 if text == "1" else InvalidValue("E302", f"'{truncate(text)}' is no format this version reads", "write '1'")

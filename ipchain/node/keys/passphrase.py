@@ -14,7 +14,7 @@ from typing import Final
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.storage.disk import exposure_of
+from ipchain.node.storage.disk import describe_exposure
 
 
 def forbid_core_dumps() -> None:
@@ -28,7 +28,7 @@ def forbid_core_dumps() -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, hard_limit))
 
 
-MOST_BYTES: Final = 1_024
+MAX_PASSPHRASE_BYTES: Final = 1_024
 
 
 def from_terminal(*, new: bool = False) -> Secret:
@@ -47,7 +47,7 @@ def from_terminal(*, new: bool = False) -> Secret:
 def from_file(path: Path) -> Secret:
     """Read the first line of a file with mode 0600 or less. Raises KeyRefused."""
     try:
-        if exposed := exposure_of(path):
+        if exposed := describe_exposure(path):
             raise KeyRefused("exposed", path, "others may know this passphrase", exposed)
         descriptor = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_CLOEXEC)
     except FileNotFoundError:
@@ -55,7 +55,7 @@ def from_file(path: Path) -> Secret:
     except OSError as error:
         raise ComputerError(f"{path} cannot be read: {error.strerror}") from None
     with os.fdopen(descriptor, "rb") as file:
-        content = file.read(MOST_BYTES + 1)
+        content = file.read(MAX_PASSPHRASE_BYTES + 1)
     return _parse_passphrase(content, str(path))
 
 
@@ -63,7 +63,7 @@ def from_descriptor(descriptor: int) -> Secret:
     """Read a descriptor until the parent process closes its end, and return the first line."""
     try:
         content = b""
-        while len(content) <= MOST_BYTES and (part := os.read(descriptor, MOST_BYTES)):
+        while len(content) <= MAX_PASSPHRASE_BYTES and (part := os.read(descriptor, MAX_PASSPHRASE_BYTES)):
             content += part
     except OSError as error:
         raise ComputerError(f"the passphrase cannot be read from descriptor {descriptor}: {error.strerror}") from None
@@ -78,8 +78,8 @@ def from_environment(name: str, environment: Mapping[str, str]) -> Secret:
 
 
 def _parse_passphrase(content: bytes, source: str) -> Secret:
-    if len(content) > MOST_BYTES:
-        raise UsageError(f"{source} holds more than {MOST_BYTES:,} bytes; a passphrase is one line")
+    if len(content) > MAX_PASSPHRASE_BYTES:
+        raise UsageError(f"{source} holds more than {MAX_PASSPHRASE_BYTES:,} bytes; a passphrase is one line")
     line = content.split(b"\n", 1)[0].removesuffix(b"\r")
     if not line:
         raise UsageError(f"{source} is empty; a passphrase has at least one character")

@@ -18,12 +18,12 @@ from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.broker.program import Make, find_program
 from ipchain.node.broker.server import configure_broker, guarded, start_broker
-from ipchain.node.local_network.state import BROKER, NetworkState, Region, folder_option, write_state
+from ipchain.node.local_network.state import BROKER, NetworkState, Region, format_folder_option, write_state
 
 
 def bring_up(folder: Path, state: NetworkState) -> NetworkState:
     """Start every broker that is not running. Raises BrokerProblem; brokers started before the error keep running."""
-    idle = [region for region in state.regions if not runs(state, region.name)]
+    idle = [region for region in state.regions if not is_process_running(state, region.name)]
     if not idle:
         return state
     program = find_program(state.make)
@@ -48,8 +48,8 @@ def bring_up(folder: Path, state: NetworkState) -> NetworkState:
 
 def prepare(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
     """Configure the brokers without starting them, and return their start commands."""
-    if any(runs(state, region.name) for region in state.regions):
-        down = f"ipchain network down{folder_option(folder)}"
+    if any(is_process_running(state, region.name) for region in state.regions):
+        down = f"ipchain network down{format_folder_option(folder)}"
         raise UsageError(f"the broker was started from here already; end it first with '{down}'")
     if not all(region.port for region in state.regions):
         raise UsageError("a broker that is started later needs a port now; name one with --port, usually 8883")
@@ -62,15 +62,15 @@ def prepare(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
     return tuple(commands)
 
 
-def round_us(folder: Path, state: NetworkState, region: Region) -> int:
+def measure_round_trip_us(folder: Path, state: NetworkState, region: Region) -> int:
     """Measure how long a broker takes to forward two messages. Raises ConnectFailed if it does not."""
-    host = state.plan(region).reached_here
+    host = state.plan(region).local_address
     return probe(host, region.port, state.network, OPERATOR, credentials_of(folder, OPERATOR))
 
 
 def connect_as_operator(folder: Path, state: NetworkState, region: Region) -> ProbeConnection:
     """Connect to a broker with the administrator's certificate. Raises OSError."""
-    return ProbeConnection(state.plan(region).reached_here, region.port, credentials_of(folder, OPERATOR))
+    return ProbeConnection(state.plan(region).local_address, region.port, credentials_of(folder, OPERATOR))
 
 
 def take_down(folder: Path, state: NetworkState) -> tuple[str, ...]:
@@ -87,7 +87,7 @@ def take_down(folder: Path, state: NetworkState) -> tuple[str, ...]:
 def take_down_unlisted(folder: Path) -> int:
     """Stop offices, then brokers, of a folder whose state file is damaged. Returns how many."""
     offices, brokers = [], []
-    for candidate, arguments in process.started_for(folder):
+    for candidate, arguments in process.find_processes_for_folder(folder):
         if arguments[1:4] in {("-m", "ipchain", "node"), ("-m", "ipchain", "gateway")}:
             offices.append(candidate)
         elif Path(arguments[0]).name in tuple(Make):
@@ -108,13 +108,13 @@ def revoke(folder: Path, state: NetworkState, office: OfficeId) -> NetworkState:
     for region in state.regions:
         authority.copy_revoked(folder / region.name)
     authority.for_office(credentials_of(folder, office).folder, office)
-    running = [region.name for region in state.regions if runs(state, region.name)]
+    running = [region.name for region in state.regions if is_process_running(state, region.name)]
     for name in running:
         process.end(state.processes[name])
     return bring_up(folder, state) if running else state
 
 
-def runs(state: NetworkState, name: str) -> bool:
+def is_process_running(state: NetworkState, name: str) -> bool:
     """Whether the process started under this name still runs."""
     named_process = state.processes.get(name)
     return named_process is not None and process.is_running(named_process)

@@ -23,16 +23,16 @@ from ipchain.errors import UsageError
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import is_loopback
-from ipchain.node.broker.plan import EVERYWHERE, LOOPBACK
+from ipchain.node.broker.plan import LOOPBACK, WILDCARD_ADDRESSES
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import issue_credentials
-from ipchain.node.keys import ConsortiumFile, consortium_of, make_keys, read_card, read_consortium, write_consortium
+from ipchain.node.keys import ConsortiumFile, build_consortium, make_keys, read_card, read_consortium, write_consortium
 from ipchain.node.keys.cards import NAME as CARD
-from ipchain.node.local_network.brokers import runs
-from ipchain.node.local_network.state import BROKER, NetworkState, Region, folder_option, read_state
+from ipchain.node.local_network.brokers import is_process_running
+from ipchain.node.local_network.state import BROKER, NetworkState, Region, format_folder_option, read_state
 from ipchain.rights.clauses import EDITION_2026
-from ipchain.scenario.data.law_editions import edition_of, installed_law
-from ipchain.scenario.loader import under_older_law
+from ipchain.scenario.data.law_editions import format_installed_law, get_edition
+from ipchain.scenario.loader import apply_older_law
 from ipchain.scenario.model import Scenario
 
 CONSORTIUM: Final = "consortium.yaml"
@@ -53,24 +53,24 @@ class Site:
     apart: Sequence[Sequence[str]] = ()
 
 
-def with_test_keys(folder: Path, network: str, scenario: Scenario) -> ConsortiumFile:
+def build_test_consortium(folder: Path, network: str, scenario: Scenario) -> ConsortiumFile:
     """Build the consortium that runs this scenario on this computer, with keys that no passphrase protects."""
     members: dict[OfficeId, PublicKeys] = {}
     for office in scenario.offices:
-        keys = keys_of(folder, office.code)
+        keys = locate_office_keys(folder, office.code)
         card = read_card(keys / CARD) if (keys / CARD).exists() else make_keys(keys, network, office.code, None)
         members[office.code] = card.keys
-    consortium = consortium_of(network, scenario, members)
+    consortium = build_consortium(network, scenario, members)
     if (folder / CONSORTIUM).exists():
         # A network keeps the law that it began with, whatever the office files say today.
         original = read_consortium(folder / CONSORTIUM).scenario
         under_original_law = consortium.scenario
-        edition = max(edition_of(original.law), EDITION_2026)
+        edition = max(get_edition(original.law), EDITION_2026)
         if edition in scenario.older_editions:
-            under_original_law = consortium_of(network, under_older_law(scenario, edition), members).scenario
+            under_original_law = build_consortium(network, apply_older_law(scenario, edition), members).scenario
         if _extract_settings(original) == _extract_settings(under_original_law) and consortium.scenario.law in {
             original.law,
-            installed_law(members),
+            format_installed_law(members),
         }:
             return replace(consortium, scenario=original)
     return consortium
@@ -83,17 +83,17 @@ def _extract_settings(scenario: Scenario) -> object:
     return scenario.name, scenario.seed, offices, scenario.consensus, scenario.governance, steps
 
 
-def keys_of(folder: Path, office: OfficeId) -> Path:
+def locate_office_keys(folder: Path, office: OfficeId) -> Path:
     """Return the folder with an office's keys, in a network that runs on one computer."""
     return folder / "offices" / office / "keys"
 
 
 def has_test_keys(folder: Path, state: NetworkState) -> bool:
     """Whether every office can be run from this folder."""
-    return all(keys_of(folder, office).exists() for office in state.offices)
+    return all(locate_office_keys(folder, office).exists() for office in state.offices)
 
 
-def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> NetworkState:
+def set_up_network(folder: Path, consortium: ConsortiumFile | None, site: Site) -> NetworkState:
     """Create or update the files that the brokers need, for this consortium or the one in the folder.
 
     Raises UsageError if both exist and differ, or if neither does.
@@ -106,14 +106,15 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
             address=LOOPBACK,
             listen=LOOPBACK,
             make=None,
-            regions=regions_of(tuple(consortium.members), site.apart),
+            regions=plan_regions(tuple(consortium.members), site.apart),
             processes={},
         )
     if before is None:
         raise UsageError(
-            f"there is no network in {folder} yet; create one: ipchain network up SCENARIO{folder_option(folder)}"
+            f"there is no network in {folder} yet; "
+            f"create one: ipchain network up SCENARIO{format_folder_option(folder)}"
         )
-    regions = regions_of(before.offices, site.apart) if site.apart else before.regions
+    regions = plan_regions(before.offices, site.apart) if site.apart else before.regions
     previous_ports = itertools.chain((region.port for region in before.regions), itertools.repeat(0))
     ports = previous_ports if site.port is None else itertools.count(site.port)
     state = msgspec.structs.replace(
@@ -123,13 +124,13 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
         make=site.make or before.make,
         regions=tuple(msgspec.structs.replace(region, port=port) for region, port in zip(regions, ports, strict=False)),
     )
-    if state != before and any(runs(before, region.name) for region in before.regions):
+    if state != before and any(is_process_running(before, region.name) for region in before.regions):
         raise UsageError(
             f"the broker of {folder} runs and cannot change its address; "
-            f"end it first with 'ipchain network down{folder_option(folder)}'"
+            f"end it first with 'ipchain network down{format_folder_option(folder)}'"
         )
     is_local_only = is_loopback(state.address) and is_loopback(state.listen)
-    if not is_local_only and any(keys_of(folder, office).exists() for office in state.offices):
+    if not is_local_only and any(locate_office_keys(folder, office).exists() for office in state.offices):
         raise UsageError(
             f"the keys in {folder} are test keys, which work on this computer only, not on {state.address}; "
             "let every office make its own ('ipchain node keygen') and give --consortium FILE"
@@ -155,10 +156,10 @@ def _choose_listen_address(address: str | None) -> str | None:
     try:
         return str(ip_address(address))
     except ValueError:
-        return EVERYWHERE[0]
+        return WILDCARD_ADDRESSES[0]
 
 
-def regions_of(offices: Sequence[OfficeId], apart: Sequence[Sequence[str]]) -> tuple[Region, ...]:
+def plan_regions(offices: Sequence[OfficeId], apart: Sequence[Sequence[str]]) -> tuple[Region, ...]:
     """Plan one broker for each group in `apart`, after a first one for all other offices. Raises UsageError."""
     named = [office for group in apart for office in group]
     if non_members := sorted(set(named) - set(offices)):

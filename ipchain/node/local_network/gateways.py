@@ -10,12 +10,12 @@ from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
-from ipchain.node.local_network.brokers import runs
-from ipchain.node.local_network.offices import ended_at_once, start_listed
+from ipchain.node.local_network.brokers import is_process_running
+from ipchain.node.local_network.offices import build_early_exit_error, start_tracked_process
 from ipchain.node.local_network.state import NetworkState
 from ipchain.node.storage.atomic_files import put_file
-from ipchain.node.storage.disk import FolderOnDisk, exposure_of
-from ipchain.text_files import text_in
+from ipchain.node.storage.disk import FolderOnDisk, describe_exposure
+from ipchain.text_files import decode_text
 
 LOOPBACK: Final = "127.0.0.1"
 TOKEN: Final = "gateway-token"  # noqa: S105 - the name of its file
@@ -25,14 +25,14 @@ _TIMEOUT_S: Final = 120
 _POLL_S: Final = 0.05
 
 
-def token_in(file: Path) -> str:
+def load_or_create_token(file: Path) -> str:
     """Read the token from a private file, creating the file if it is missing. Raises UsageError, ComputerError."""
     try:
         if not file.exists():
             put_file(FolderOnDisk(file.parent), file.name, f"{randombytes(32).hex()}\n".encode())
-        if problem := exposure_of(file):
+        if problem := describe_exposure(file):
             raise UsageError(problem)
-        token = text_in(file.read_bytes()).strip()
+        token = decode_text(file.read_bytes()).strip()
     except OSError as error:
         raise ComputerError(f"cannot use {file}: {error.strerror or error}; name another --token-file") from error
     if not re.fullmatch("[!-~]{16,1000}", token):
@@ -52,12 +52,12 @@ def publish_address(home: Path, listening: socket.socket) -> str:
     return address
 
 
-def gateway_of(office: OfficeId) -> str:
+def format_gateway_name(office: OfficeId) -> str:
     """Return the name of an office's gateway among the processes of a network."""
     return f"gateway-{office}"
 
 
-def address_of(folder: Path, office: OfficeId) -> str:
+def read_gateway_address(folder: Path, office: OfficeId) -> str:
     """Return the address at which the office's gateway last listened; empty if it never did."""
     try:
         return (folder / "offices" / office / ADDRESS).read_text(encoding="utf-8", errors="replace").strip()
@@ -69,18 +69,18 @@ def start_gateways(folder: Path, state: NetworkState) -> NetworkState:
     """Start every gateway that does not run, on its former port if that is free, and wait until all listen."""
     logs = {}
     for office in state.offices:
-        if not runs(state, gateway_of(office)):
+        if not is_process_running(state, format_gateway_name(office)):
             home = folder.absolute() / "offices" / office
-            port = _choose_port(address_of(folder, office))
+            port = _choose_port(read_gateway_address(folder, office))
             (home / ADDRESS).unlink(missing_ok=True)
             arguments = ("gateway", office, "--folder", str(home), "--listen", LOOPBACK, "--port", str(port))
             logs[office] = home / "gateway.log"
-            state = start_listed(folder, state, gateway_of(office), arguments, logs[office])
+            state = start_tracked_process(folder, state, format_gateway_name(office), arguments, logs[office])
     deadline = time.monotonic() + _TIMEOUT_S
     for office, log in logs.items():
-        while not address_of(folder, office):
-            if not runs(state, gateway_of(office)):
-                raise ended_at_once(gateway_of(office), log)
+        while not read_gateway_address(folder, office):
+            if not is_process_running(state, format_gateway_name(office)):
+                raise build_early_exit_error(format_gateway_name(office), log)
             if time.monotonic() > deadline:
                 raise ComputerError(f"the gateway of {office} has not started within {_TIMEOUT_S} s; see {log}")
             time.sleep(_POLL_S)

@@ -18,14 +18,14 @@ from ipchain.names import OfficeId
 from ipchain.node.broker.plan import OPERATOR
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.control_messages import NodeStatus
-from ipchain.node.local_network.brokers import connect_as_operator, runs
+from ipchain.node.local_network.brokers import connect_as_operator, is_process_running
 from ipchain.node.local_network.folder import has_test_keys
-from ipchain.node.local_network.offices import data_of, had_store, office_statuses
+from ipchain.node.local_network.offices import had_store, locate_office_data, query_office_statuses
 from ipchain.node.local_network.state import NetworkState
-from ipchain.node.mqtt.connection import status_topic
+from ipchain.node.mqtt.connection import format_status_topic
 from ipchain.node.mqtt.port import REPORT_EVERY_S
 from ipchain.node.presence import is_present
-from ipchain.node.status_page import ailment
+from ipchain.node.status_page import describe_health_problem
 
 TIMEOUT_S: Final = 15
 _POLL_S: Final = 0.2
@@ -33,17 +33,22 @@ _POLL_S: Final = 0.2
 Statuses = Mapping[OfficeId, NodeStatus | None]
 
 
-def statuses_of(folder: Path, state: NetworkState) -> Statuses:
+def collect_statuses(folder: Path, state: NetworkState) -> Statuses:
     """Return the status of every office that should be running; None for one that does not answer."""
-    local = office_statuses(folder, state)
+    local = query_office_statuses(folder, state)
     statuses = {
         office: status
         for office, status in local.items()
-        if status or office in state.processes or is_present(data_of(folder, office)) or had_store(folder, office)
+        if status
+        or office in state.processes
+        or is_present(locate_office_data(folder, office))
+        or had_store(folder, office)
     }
     for region in state.regions:
         remote_offices = {
-            office for office in map(OfficeId, region.offices) if not (local[office] or runs(state, office))
+            office
+            for office in map(OfficeId, region.offices)
+            if not (local[office] or is_process_running(state, office))
         }
         if remote_offices:
             with suppress(OSError), connect_as_operator(folder, state, region) as connection:
@@ -56,11 +61,11 @@ def statuses_of(folder: Path, state: NetworkState) -> Statuses:
 
 def _await_reports(connection: ProbeConnection, network: str, offices: set[OfficeId]) -> Statuses:
     """Wait for a new report from each of these offices of which the broker retains an old one."""
-    senders = {status_topic(network, office): office for office in offices}
+    senders = {format_status_topic(network, office): office for office in offices}
     reports: dict[OfficeId, NodeStatus | None] = {}
-    connection.subscribe(status_topic(network, "+"))
+    connection.subscribe(format_status_topic(network, "+"))
     # Our own message arrives behind the retained ones, and marks their end.
-    marker = status_topic(network, OPERATOR)
+    marker = format_status_topic(network, OPERATOR)
     connection.publish(marker, b"")
     has_retained = False
     deadline = time.monotonic() + 2.5 * REPORT_EVERY_S
@@ -84,7 +89,7 @@ def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> t
     deadline = time.monotonic() + timeout_s
     while True:
         problems = {
-            office: ailment(status) or _describe_lag(status, target_height)
+            office: describe_health_problem(status) or _describe_lag(status, target_height)
             for office, status in statuses.items()
             if status is not None
         }

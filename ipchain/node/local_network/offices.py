@@ -21,13 +21,13 @@ from ipchain.node.broker.server import guarded
 from ipchain.node.control_client import OfficeGone, connect
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
-from ipchain.node.local_network.folder import CONSORTIUM, has_test_keys, keys_of
-from ipchain.node.local_network.state import NetworkState, folder_option, write_state
+from ipchain.node.local_network.folder import CONSORTIUM, has_test_keys, locate_office_keys
+from ipchain.node.local_network.state import NetworkState, format_folder_option, write_state
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.recovery.record_chain import StoreIdentity
 
 
-def data_of(folder: Path, office: OfficeId) -> Path:
+def locate_office_data(folder: Path, office: OfficeId) -> Path:
     """Return the folder with an office's store."""
     return folder / "offices" / office / "data"
 
@@ -35,23 +35,25 @@ def data_of(folder: Path, office: OfficeId) -> Path:
 def had_store(folder: Path, office: OfficeId) -> bool:
     """Whether the office has a store, or lost it."""
     identity = _build_store_identity(read_consortium(folder / CONSORTIUM), office)
-    return (data_of(folder, office) / DATABASE).exists() or first_store.had_store(keys_of(folder, office), identity)
+    return (locate_office_data(folder, office) / DATABASE).exists() or first_store.had_store(
+        locate_office_keys(folder, office), identity
+    )
 
 
-def give_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
+def create_missing_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
     """Create a store for every office that never had one. Return the offices that lost theirs; they get none."""
     consortium = read_consortium(folder / CONSORTIUM)
     lost = []
     for office in state.offices:
-        keys = keys_of(folder, office)
-        data = data_of(folder, office)
+        keys = locate_office_keys(folder, office)
+        data = locate_office_data(folder, office)
         identity = _build_store_identity(consortium, office)
         if (data / DATABASE).exists():
             first_store.remember_store(keys, data, identity)
         elif first_store.had_store(keys, identity):
             lost.append(office)
         else:
-            first_store.give_store(keys, data, identity)
+            first_store.create_first_store(keys, data, identity)
     return tuple(lost)
 
 
@@ -65,7 +67,7 @@ _STATUS_TIMEOUT_S: Final = 5
 _QUOTED_LINES: Final = 3
 
 
-def command_of(folder: Path, state: NetworkState, office: OfficeId) -> tuple[str, ...]:
+def build_node_arguments(folder: Path, state: NetworkState, office: OfficeId) -> tuple[str, ...]:
     """Return the arguments of `ipchain` that run this office; with `--new` until it has had a store."""
     common_arguments = ("node", office, "--broker", str(state.broker_of(office)))
     if not has_test_keys(folder, state):
@@ -98,28 +100,31 @@ def start_offices(folder: Path, state: NetworkState) -> NetworkState:
         raise UsageError(
             "these offices have keys of their own, which open with a passphrase; start each with 'ipchain node'"
         )
-    lost = give_stores(folder, state)
+    lost = create_missing_stores(folder, state)
     offices = [office for office in state.offices if office not in lost]
-    started_manually = started_elsewhere(folder, state)
+    started_manually = list_started_elsewhere(folder, state)
     for office in offices:
         running = state.processes.get(office)
         if (running is not None and process.is_running(running)) or office in started_manually:
             continue
-        state = start_listed(
-            folder, state, office, command_of(folder.absolute(), state, office), _locate_log(folder, office)
+        state = start_tracked_process(
+            folder, state, office, build_node_arguments(folder.absolute(), state, office), _locate_log(folder, office)
         )
-    asyncio.run(_until_all_connected(folder, {office: state.processes.get(office) for office in offices}))
+    asyncio.run(_wait_until_all_connected(folder, {office: state.processes.get(office) for office in offices}))
     if lost:
         raise ComputerError(
-            f"{', '.join(lost)} had a store, and there is none in {data_of(folder, lost[0])}; an office that lost its "
-            "disk must not come back under its old keys, so no store is made. Put the folder back if it was moved, "
+            f"{', '.join(lost)} had a store, and there is none in {locate_office_data(folder, lost[0])}; "
+            "an office that lost its disk must not come back under its old keys, so no store is made. "
+            "Put the folder back if it was moved, "
             "or begin anew in another one: ipchain network up SCENARIO --folder ANOTHER. "
             f"Running: {', '.join(offices) or 'nobody'}"
         )
     return state
 
 
-def start_listed(folder: Path, state: NetworkState, name: str, arguments: tuple[str, ...], log: Path) -> NetworkState:
+def start_tracked_process(
+    folder: Path, state: NetworkState, name: str, arguments: tuple[str, ...], log: Path
+) -> NetworkState:
     """Start `ipchain` with these arguments, and record the process in the network's state under this name."""
     started = process.start((sys.executable, "-m", "ipchain", *arguments), log)
     with guarded(started):
@@ -128,29 +133,29 @@ def start_listed(folder: Path, state: NetworkState, name: str, arguments: tuple[
     return state
 
 
-def ended_at_once(name: str, log: Path) -> ComputerError:
+def build_early_exit_error(name: str, log: Path) -> ComputerError:
     """Build the error for a process that exited while starting, quoting the end of its log."""
     log_tail = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_QUOTED_LINES:])
     return ComputerError(f"{name} ended at once: {log_tail}; its whole log is {log}")
 
 
-def started_elsewhere(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
+def list_started_elsewhere(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
     """List the offices that run from this folder but were started another way, such as from a terminal."""
 
     def is_ours(office: OfficeId) -> bool:
         started = state.processes.get(office)
         return started is not None and process.is_running(started)
 
-    statuses = office_statuses(folder, state)
+    statuses = query_office_statuses(folder, state)
     return tuple(office for office, status in statuses.items() if status is not None and not is_ours(office))
 
 
-def office_statuses(folder: Path, state: NetworkState) -> dict[OfficeId, NodeStatus | None]:
+def query_office_statuses(folder: Path, state: NetworkState) -> dict[OfficeId, NodeStatus | None]:
     """Ask every office of this folder for its status; None for one that does not answer."""
 
     async def ask(office: OfficeId) -> NodeStatus | None:
         try:
-            async with asyncio.timeout(_STATUS_TIMEOUT_S), connect(data_of(folder, office)) as client:
+            async with asyncio.timeout(_STATUS_TIMEOUT_S), connect(locate_office_data(folder, office)) as client:
                 return await client.standing()
         except (OfficeGone, TimeoutError):
             return None
@@ -161,7 +166,7 @@ def office_statuses(folder: Path, state: NetworkState) -> dict[OfficeId, NodeSta
     return asyncio.run(ask_all())
 
 
-async def _until_all_connected(folder: Path, processes: dict[OfficeId, Process | None]) -> None:
+async def _wait_until_all_connected(folder: Path, processes: dict[OfficeId, Process | None]) -> None:
     try:
         async with asyncio.timeout(_TIMEOUT_S):
             for office, started in processes.items():
@@ -169,7 +174,8 @@ async def _until_all_connected(folder: Path, processes: dict[OfficeId, Process |
     except TimeoutError as error:
         raise ComputerError(
             f"not every office has reached the broker within {_TIMEOUT_S} s; "
-            f"see 'ipchain network status{folder_option(folder)}' and the logs {_locate_log(folder, OfficeId('*'))}"
+            f"see 'ipchain network status{format_folder_option(folder)}' "
+            f"and the logs {_locate_log(folder, OfficeId('*'))}"
         ) from error
 
 
@@ -178,14 +184,14 @@ async def _wait_until_connected(folder: Path, office: OfficeId, started: Process
         # Check first: a process that has already exited will never open its socket.
         is_alive = started is not None and process.is_running(started)
         try:
-            async with connect(data_of(folder, office)) as client:
+            async with connect(locate_office_data(folder, office)) as client:
                 if (await client.standing()).hears:
                     return
         except OfficeGone as error:
             if not is_alive:
                 if started is None:
                     raise ComputerError(f"{office} was not started from here, and has just stopped") from error
-                raise ended_at_once(office, _locate_log(folder, office)) from error
+                raise build_early_exit_error(office, _locate_log(folder, office)) from error
         await asyncio.sleep(_POLL_S)
 
 

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.node.broker import process
 from ipchain.node.broker.certificates import Authority
-from ipchain.node.broker.expiry import Expiry, expiry_of
+from ipchain.node.broker.expiry import Expiry, read_expiry
 from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.program import Make
 from ipchain.node.local_network.brokers import connect_as_operator
@@ -33,7 +33,7 @@ def renew_certificates(folder: Path, state: NetworkState) -> Expiry:
         authority.renew_broker(folder / region.name)
         if len(state.regions) > 1:
             authority.renew_office(folder / region.name / "neighbour", region.name)
-    return expiry_of(credentials_of(folder, OPERATOR).folder)
+    return read_expiry(credentials_of(folder, OPERATOR).folder)
 
 
 def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool | None:
@@ -43,7 +43,9 @@ def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool | N
     """
     home = folder / region.name
     brokers = {
-        broker for broker, arguments in process.started_for(home.resolve()) if Path(arguments[0]).name in tuple(Make)
+        broker
+        for broker, arguments in process.find_processes_for_folder(home.resolve())
+        if Path(arguments[0]).name in tuple(Make)
     }
     if region.name in state.processes:
         brokers.add(state.processes[region.name])
@@ -51,13 +53,13 @@ def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool | N
         return None
     deadline = time.monotonic() + _RELOAD_TIMEOUT_S
     while time.monotonic() < deadline:
-        if served_expiry(folder, state, region) == expiry_of(home):
+        if fetch_served_expiry(folder, state, region) == read_expiry(home):
             return True
         time.sleep(_POLL_S)
     return False
 
 
-def served_expiry(folder: Path, state: NetworkState, region: Region) -> Expiry | None:
+def fetch_served_expiry(folder: Path, state: NetworkState, region: Region) -> Expiry | None:
     """Return the expiry of the certificate that a broker presents now; None if it accepts no connection."""
     with suppress(OSError), connect_as_operator(folder, state, region) as connection:
         return connection.broker_expiry()

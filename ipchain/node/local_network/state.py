@@ -16,7 +16,7 @@ from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.broker.errors import BrokerProblem
-from ipchain.node.broker.plan import Neighbour, Plan
+from ipchain.node.broker.plan import BrokerPlan, Neighbour
 from ipchain.node.broker.process import Process
 from ipchain.node.broker.program import Make
 from ipchain.node.storage.atomic_files import put_file
@@ -55,13 +55,13 @@ class NetworkState(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
         """All offices, sorted by code."""
         return tuple(sorted(OfficeId(office) for region in self.regions for office in region.offices))
 
-    def plan(self, region: Region) -> Plan:
+    def plan(self, region: Region) -> BrokerPlan:
         """Build the settings of a region's broker."""
-        base_plan = Plan(self.network, self.offices, self.listen)
+        base_plan = BrokerPlan(self.network, self.offices, self.listen)
         others = (other for other in self.regions if other.name != region.name)
         neighbours = (
             Neighbour(
-                other.name, base_plan.reached_here, other.port, tuple(OfficeId(office) for office in other.offices)
+                other.name, base_plan.local_address, other.port, tuple(OfficeId(office) for office in other.offices)
             )
             for other in others
         )
@@ -114,7 +114,8 @@ def require_state(folder: Path) -> NetworkState:
     state = read_state(folder)
     if state is None:
         raise UsageError(
-            f"there is no network in {folder}; make one with 'ipchain network up SCENARIO{folder_option(folder)}'"
+            f"there is no network in {folder}; "
+            f"make one with 'ipchain network up SCENARIO{format_folder_option(folder)}'"
         )
     return state
 
@@ -124,14 +125,14 @@ def write_state(folder: Path, state: NetworkState) -> None:
     put_file(FolderOnDisk(folder), FILE, msgspec.json.format(msgspec.json.encode(state), indent=2) + b"\n")
 
 
-def folder_option(folder: Path) -> str:
+def format_folder_option(folder: Path) -> str:
     """Return the `--folder` option for a suggested `ipchain network` command; empty for the default folder."""
     return "" if folder.absolute() == Path("network").absolute() else f" --folder {shlex.quote(str(folder))}"
 
 
-def status_advice(data: Path) -> str:
+def format_status_advice(data: Path) -> str:
     """Return the command that shows the operator of this data folder's office which offices are up."""
     folder = data.resolve().parent.parent.parent
     if (folder / FILE).is_file():
-        return f"'ipchain network status{folder_option(folder)}'"
+        return f"'ipchain network status{format_folder_option(folder)}'"
     return "'ipchain network status --folder NETWORK' on the broker's computer"

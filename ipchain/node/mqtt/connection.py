@@ -20,10 +20,10 @@ from aiomqtt import Client, Message, Will
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import BrokerAddress, Credentials
 from ipchain.node.broker.plan import OPERATOR
-from ipchain.node.wire.limits import MIB, MOST_FRAME_BYTES, MOST_QUEUED
+from ipchain.node.wire.limits import MAX_FRAME_BYTES, MAX_QUEUED, MIB
 
-MOST_WAITING: Final = MOST_QUEUED
-MOST_WAITING_BYTES: Final = 2 * MIB
+MAX_OUTBOX_FRAMES: Final = MAX_QUEUED
+MAX_OUTBOX_BYTES: Final = 2 * MIB
 """For each topic."""
 
 
@@ -52,7 +52,7 @@ class Outbox:
             self._sizes[topic] = 0
         frames.append(frame)
         self._sizes[topic] += len(frame)
-        while len(frames) > MOST_WAITING or self._sizes[topic] > MOST_WAITING_BYTES:
+        while len(frames) > MAX_OUTBOX_FRAMES or self._sizes[topic] > MAX_OUTBOX_BYTES:
             self._sizes[topic] -= len(frames.popleft())
             self.lost += 1
         self._not_empty.set()
@@ -68,17 +68,17 @@ class Outbox:
         topic = next(iter(self._waiting))
         frames = self._waiting.pop(topic)
         size = self._sizes.pop(topic)
-        if size <= MOST_FRAME_BYTES and self._joins:
+        if size <= MAX_FRAME_BYTES and self._joins:
             return topic, b"".join(frames)
         batch: list[bytes] = []
-        free_bytes = MOST_FRAME_BYTES
+        free_bytes = MAX_FRAME_BYTES
         while frames and len(frames[0]) <= free_bytes and (self._joins or not batch):
             free_bytes -= len(frames[0])
             batch.append(frames.popleft())
         if frames:
             # The rest goes last, so that a long queue does not starve other topics.
             self._waiting[topic] = frames
-            self._sizes[topic] = size - (MOST_FRAME_BYTES - free_bytes)
+            self._sizes[topic] = size - (MAX_FRAME_BYTES - free_bytes)
         return topic, b"".join(batch)
 
 
@@ -146,7 +146,7 @@ class _ClosingClient(Client):
             self._client._sock_close()  # noqa: SLF001 - the public way sends a packet first
 
 
-def client_of(login: BrokerLogin, arrived: Arrived, will: tuple[str, bytes] | None = None) -> Client:
+def create_mqtt_client(login: BrokerLogin, arrived: Arrived, will: tuple[str, bytes] | None = None) -> Client:
     """Create a client for one connection; call it on the loop that will use it. Raises BrokerProblem.
 
     It sets no client id, because a second client with a known id would disconnect this one. `will` is the topic and
@@ -186,7 +186,7 @@ async def publish_queued(outbox: Outbox, client: Client, qos: int) -> None:
         await client.publish(topic, payload, qos=qos, timeout=inf)
 
 
-async def until_lost(client: Client) -> None:
+async def wait_until_lost(client: Client) -> None:
     """Wait until the connection is lost, then raise MqttError."""
     async for _ in client.messages:
         pass
@@ -206,7 +206,7 @@ class Topics:
     """Every peer's broadcasts and all direct messages, but not its own broadcasts."""
 
 
-def topics_of(network: str, me: OfficeId, offices: Sequence[OfficeId]) -> Topics:
+def build_topics(network: str, me: OfficeId, offices: Sequence[OfficeId]) -> Topics:
     """Build the topics of `me` in a network of these offices."""
     from_all = {f"{network}/from/{office}/all": office for office in offices}
     to_me = {f"{network}/to/{me}/{office}": office for office in offices}
@@ -218,6 +218,6 @@ def topics_of(network: str, me: OfficeId, offices: Sequence[OfficeId]) -> Topics
     )
 
 
-def status_topic(network: str, office: str) -> str:
+def format_status_topic(network: str, office: str) -> str:
     """Return the topic on which an office reports its status to `ipchain network status`."""
     return f"{network}/to/{OPERATOR}/{office}"

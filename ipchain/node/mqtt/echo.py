@@ -66,14 +66,14 @@ class PortOwner(Protocol):
         ...
 
 
-AGAIN_AFTER_S: Final = ECHO_EVERY_S
+ECHO_INTERVAL_S: Final = ECHO_EVERY_S
 """The pause between two echoes."""
 
 TIMEOUT_S: Final = 1
 """The timeout for one echo, before the next is sent."""
 
-WORRIED_AFTER: Final = 3
-HOPELESS_AFTER: Final = 30
+WARN_AFTER_ECHOES: Final = 3
+FAIL_AFTER_ECHOES: Final = 30
 """Unanswered echoes. Counted, not timed, because a suspended process receives nothing."""
 
 SAMPLE_BYTES: Final = 8 * 1024
@@ -162,15 +162,15 @@ class Echo:
             await self._send(client, direct_topic)
             if measures and not self.is_slow and self.round_us - self._fastest_us > LATE_US:
                 self.is_slow = await self._samples_are_slow(client)
-            await asyncio.sleep(AGAIN_AFTER_S)
+            await asyncio.sleep(ECHO_INTERVAL_S)
 
     async def _send(self, client: Client, topic: str) -> None:
         unanswered = 0
         while not await self._is_echoed(client, topic):
             unanswered += 1
-            if unanswered == WORRIED_AFTER:
+            if unanswered == WARN_AFTER_ECHOES:
                 self._owner.note("not-authorised", topic=topic)
-            if unanswered >= HOPELESS_AFTER and topic not in self._working:
+            if unanswered >= FAIL_AFTER_ECHOES and topic not in self._working:
                 raise NotAuthorised(topic)
 
     async def _is_echoed(self, client: Client, topic: str, sample: bytes = b"") -> bool:

@@ -22,7 +22,7 @@ from typing import Final
 
 from ipchain.names import OfficeId
 from ipchain.node.wire.kinds import Traffic
-from ipchain.node.wire.limits import KIB, MIB, MOST_FRAME_BYTES
+from ipchain.node.wire.limits import KIB, MAX_FRAME_BYTES, MIB
 
 MAGIC: Final = b"ipcp"
 SLOW, AGREED, PIECE, ACK = range(4)
@@ -36,7 +36,7 @@ TARGET_DELAY_S: Final = 0.25
 
 ACK_TIMEOUT_S: Final = 5
 AGREEMENT_LASTS_S: Final = 60
-MOST_QUEUED_BYTES: Final = MIB
+MAX_PACED_BYTES: Final = MIB
 """Per peer and traffic class. A full queue drops the newest frame, which keeps the rest in order."""
 
 _CLASSES: Final = tuple(Traffic)
@@ -117,7 +117,7 @@ class Pacer:
         new_contents = contents - queue.contents
         if not new_contents:
             return
-        if queue.size_bytes + len(frame) > MOST_QUEUED_BYTES:
+        if queue.size_bytes + len(frame) > MAX_PACED_BYTES:
             self.lost += 1
             return
         queue.frames.append((frame, new_contents))
@@ -147,7 +147,7 @@ class Pacer:
         if len(packet) < HEADER.size:
             return b""
         _, kind, traffic, offset, total = HEADER.unpack_from(packet)
-        if traffic >= len(_CLASSES) or total > MOST_FRAME_BYTES:
+        if traffic >= len(_CLASSES) or total > MAX_FRAME_BYTES:
             return b""
         peer = self._peers[office] = self._peers.get(office) or _Peer(now)
         if kind in {SLOW, AGREED}:

@@ -25,26 +25,26 @@ from ipchain.identity.keys import Signer
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.node.broker.errors import BrokerProblem
-from ipchain.node.broker.expiry import RENEW, Expiry, expiry_of
+from ipchain.node.broker.expiry import RENEWAL_ADVICE, Expiry, read_expiry
 from ipchain.node.broker.probe import probe
 from ipchain.node.mqtt import pacing
 from ipchain.node.mqtt.connection import (
     BrokerLogin,
     Outbox,
-    client_of,
+    build_topics,
+    create_mqtt_client,
+    format_status_topic,
     publish_queued,
-    status_topic,
     subscribe,
-    topics_of,
-    until_lost,
+    wait_until_lost,
 )
 from ipchain.node.mqtt.echo import Echo, PortOwner
 from ipchain.node.task_group import run_until_one_ends
-from ipchain.node.wire.frame import Header, frames_of, unpack
+from ipchain.node.wire.frame import Header, split_frames, unpack
 from ipchain.node.wire.inbox import Envelope, Inbox
-from ipchain.node.wire.kinds import Kind, Traffic, newest
+from ipchain.node.wire.kinds import Kind, Traffic, map_newest_kinds
 from ipchain.node.wire.last_heard import Recall, Recalled
-from ipchain.node.wire.limits import MOST_ENTRIES
+from ipchain.node.wire.limits import MAX_ENTRIES
 from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.node_messages import NODE_MESSAGES, Gone, NodeMessage, StartHints
 from ipchain.node.wire.opener import Opener
@@ -52,11 +52,11 @@ from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.node.wire.sealing import Sealer, Unsendable
 from ipchain.office.messages import Relay
 
-LONG_US: Final[Micros] = 2 * SECOND
+OVERLOAD_STEP_US: Final[Micros] = 2 * SECOND
 """How long the inbox may stay over half full before the next step of load shedding."""
 
 
-class Relief(Enum):
+class LoadShedding(Enum):
     """The steps of load shedding."""
 
     NONE = "it takes everything"
@@ -75,20 +75,20 @@ class Overload:
 
     def __init__(self) -> None:
         self._full_since: Micros | None = None
-        self.relief = Relief.NONE
+        self.relief = LoadShedding.NONE
 
-    def look(self, now_us: Micros, *, is_half_full: bool) -> Relief:
+    def look(self, now_us: Micros, *, is_half_full: bool) -> LoadShedding:
         """Return the step for this monotonic time. LET_GO is returned once, then the interval restarts."""
         if not is_half_full:
-            self._full_since, self.relief = None, Relief.NONE
+            self._full_since, self.relief = None, LoadShedding.NONE
             return self.relief
         if self._full_since is None:
             self._full_since = now_us
-        elif now_us - self._full_since >= LONG_US:
+        elif now_us - self._full_since >= OVERLOAD_STEP_US:
             self._full_since = now_us
-            if self.relief is Relief.LESS_WORK:
-                return Relief.LET_GO
-            self.relief = Relief.LESS_WORK
+            if self.relief is LoadShedding.LESS_WORK:
+                return LoadShedding.LET_GO
+            self.relief = LoadShedding.LESS_WORK
         return self.relief
 
 
@@ -99,7 +99,7 @@ LONGEST_WAIT_S: Final = 5.0
 YIELD_S: Final = 3
 """Extra delay for a non-voting process: a voting one with the same certificate needs the connection more."""
 
-ASKS_AFTER: Final = 8
+PROBE_EVERY_ATTEMPTS: Final = 8
 """The second attempt in each series of this many failures is followed by a probe for the cause."""
 
 HOLD_AFTER_TRANSFER_S: Final = 2
@@ -151,8 +151,8 @@ class MqttPort:
         self._network = consortium.network
         self._login = login
         self._owner = owner
-        self._topics = topics_of(consortium.network, me, offices)
-        self._kinds: dict[type[Message], Kind] = dict(newest(consortium.protocol))
+        self._topics = build_topics(consortium.network, me, offices)
+        self._kinds: dict[type[Message], Kind] = dict(map_newest_kinds(consortium.protocol))
         self._sealer = Sealer(consortium, signer, instance, owner.records)
         self.opener = Opener(consortium, me, instance)
         self._inbox = Inbox()
@@ -198,8 +198,8 @@ class MqttPort:
 
     def _relay(self) -> None:
         entries, self._relayed = tuple(self._relayed), {}
-        for start in range(0, len(entries), MOST_ENTRIES):
-            self._send(Relay(entries[start : start + MOST_ENTRIES]), None)
+        for start in range(0, len(entries), MAX_ENTRIES):
+            self._send(Relay(entries[start : start + MAX_ENTRIES]), None)
 
     def suppose(self, sender: OfficeId, message: Message) -> None:
         """Deliver a message to the office as if this stopped peer had sent it."""
@@ -246,13 +246,13 @@ class MqttPort:
     @property
     def keeps_up(self) -> bool:
         """False while the office is overloaded and refuses client traffic."""
-        return self._overload.relief is Relief.NONE
+        return self._overload.relief is LoadShedding.NONE
 
-    def look_at_backlog(self) -> None:
+    def check_backlog(self) -> None:
         """Shed load if necessary. Call it periodically while the office runs."""
         kept_up = self.keeps_up
         relief = self._overload.look(time.monotonic_ns() // 1000, is_half_full=self._inbox.is_half_full)
-        if relief is Relief.LET_GO:
+        if relief is LoadShedding.LET_GO:
             self._owner.note("let-go", messages=self._inbox.let_go())
         elif kept_up and not self.keeps_up:
             self._owner.note("overloaded", waiting=len(self._inbox))
@@ -266,7 +266,7 @@ class MqttPort:
         """Return the expiry of the certificate that the next connection will use; None without a readable one."""
         if self._login.credentials is not None:
             with suppress(BrokerProblem):
-                return expiry_of(self._login.credentials.folder)
+                return read_expiry(self._login.credentials.folder)
         return None
 
     # ---- connection ------------------------------------------------------------------------------
@@ -289,7 +289,7 @@ class MqttPort:
                 if self.is_connected:
                     self._owner.note("connection-lost", why=str(error))
                 else:
-                    should_probe = attempts % ASKS_AFTER == 1
+                    should_probe = attempts % PROBE_EVERY_ATTEMPTS == 1
                     self._owner.note(
                         "no-connection", why=await self._diagnose_refusal(error) if should_probe else str(error)
                     )
@@ -305,7 +305,7 @@ class MqttPort:
                     self._owner.note("connection-contested", lost=DROPS, within_s=DROPS_WITHIN_S)
                 if not self._owner.records():
                     await asyncio.sleep(YIELD_S)
-            max_wait_s = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2 ** min(attempts, ASKS_AFTER))
+            max_wait_s = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2 ** min(attempts, PROBE_EVERY_ATTEMPTS))
             await asyncio.sleep(jitter.uniform(SHORTEST_WAIT_S, max_wait_s))
 
     async def _diagnose_refusal(self, error: MqttError) -> str:
@@ -320,14 +320,14 @@ class MqttPort:
     async def _run_connection(self) -> None:
         """Run one connection until it is lost."""
         will = self._topics.to_all, self._sealer.seal(Gone())
-        async with client_of(self._login, self._arrived, will) as client:
+        async with create_mqtt_client(self._login, self._arrived, will) as client:
             await subscribe(client, self._topics.subscriptions)
             self.is_connected = True
             self.connections += 1
             self._owner.note("connected", broker=str(self._login.address))
             self._owner.connected()
             try:
-                await run_until_one_ends(until_lost(client), self._publish(client), self._wait_for_failure())
+                await run_until_one_ends(wait_until_lost(client), self._publish(client), self._wait_for_failure())
             finally:
                 # The broker publishes no will after a clean disconnect, so publish it here.
                 with suppress(MqttError):
@@ -359,9 +359,11 @@ class MqttPort:
                 expiry = self.certificate_expiry()
                 if expiry is not None and expiry.is_near and now - warned_at > CERTIFICATE_WARNING_EVERY_S:
                     warned_at = now
-                    self._owner.note("certificate-expires", why=f"the TLS certificate {expiry}; {RENEW}")
+                    self._owner.note("certificate-expires", why=f"the TLS certificate {expiry}; {RENEWAL_ADVICE}")
                 # Retained, so that an office that has stopped can be told from one that never ran.
-                await client.publish(status_topic(self._network, self._me), self._status(), retain=True, timeout=inf)
+                await client.publish(
+                    format_status_topic(self._network, self._me), self._status(), retain=True, timeout=inf
+                )
             await asyncio.sleep(REPORT_EVERY_S)
 
     async def _wait_for_failure(self) -> None:
@@ -434,7 +436,7 @@ class MqttPort:
                 return
         now_us = time.monotonic_ns() // 1000
         self.opener.current_view = self._owner.current_view()
-        for frame in frames_of(publish):
+        for frame in split_frames(publish):
             if sender == self._me and self._echo.matches(frame):
                 continue
             opened = self.opener.open(sender, frame, now_us)

@@ -59,7 +59,7 @@ def copy_database(source: Database, folder: NodeFolder, name: str, beside: NodeF
 
 def _fill_backup(source: Database, target: Database, beside: NodeFolder | None) -> None:
     source.copy_into(target)
-    tables.leave_log(target)
+    tables.disable_wal(target)
     tables.mark_as_copy(target)
     if beside is not None:
         vault.pack(beside, target)

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple, Protocol
 SqlValue = int | float | str | bytes | None
 
 
-class Trouble(Enum):
+class DatabaseFaultKind(Enum):
     """What kind of failure a database reports."""
 
     FULL = "no room"
@@ -25,7 +25,7 @@ class Trouble(Enum):
 class DatabaseFault(Exception):
     """A statement failed. Whether it took effect is unknown until the database is opened again."""
 
-    def __init__(self, trouble: Trouble, words: str) -> None:
+    def __init__(self, trouble: DatabaseFaultKind, words: str) -> None:
         super().__init__(words)
         self.trouble = trouble
 

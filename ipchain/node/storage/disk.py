@@ -71,10 +71,12 @@ class FolderOnDisk:
 
     def exposure(self, names: Sequence[str]) -> str | None:
         """Describe a wrong owner, mode or type of the folder or these files, with the remedy; None if all is well."""
-        if problem := exposure_of(self._path, folder=True):
+        if problem := describe_exposure(self._path, folder=True):
             return problem
         existing_names = set(self.names())
-        return next(filter(None, (exposure_of(self._path / name) for name in names if name in existing_names)), None)
+        return next(
+            filter(None, (describe_exposure(self._path / name) for name in names if name in existing_names)), None
+        )
 
     def lock(self) -> None:
         """Lock the folder, and write our process id into the lock file."""
@@ -179,7 +181,7 @@ class FolderOnDisk:
             os.close(descriptor)
 
 
-def exposure_of(path: Path, *, folder: bool = False) -> str | None:
+def describe_exposure(path: Path, *, folder: bool = False) -> str | None:
     """Describe the problem with a path's type, owner or mode, and its remedy; None if it is private to this user."""
     metadata = path.lstat()
     private_mode, is_right_type = (0o700, stat.S_ISDIR) if folder else (0o600, stat.S_ISREG)
@@ -202,7 +204,7 @@ def check_access(*folders: Path) -> None:
                     raise ComputerError(_describe_wrong_owner(path, owner))
 
 
-def chown_advice(path: Path) -> str:
+def format_chown_advice(path: Path) -> str:
     """Suggest the command that gives a path to this process's user."""
     return f"run: sudo chown -R {_find_user_name(os.geteuid())} {shlex.quote(str(path.absolute()))}"
 
@@ -211,8 +213,9 @@ def _describe_wrong_owner(path: Path, owner: int) -> str:
     name = _find_user_name(owner)
     problem = f"{path} belongs to user {name}, not to {_find_user_name(os.geteuid())}"
     if owner == 0:
-        return f"{problem}; {chown_advice(path)}"
-    return f"{problem}; if the office runs as {name}, repeat this after 'sudo -u {name}'; if not, {chown_advice(path)}"
+        return f"{problem}; {format_chown_advice(path)}"
+    advice = format_chown_advice(path)
+    return f"{problem}; if the office runs as {name}, repeat this after 'sudo -u {name}'; if not, {advice}"
 
 
 def _find_user_name(uid: int) -> str:

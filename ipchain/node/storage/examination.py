@@ -13,8 +13,8 @@ from ipchain.node.storage import quarantine_marks as evidence
 from ipchain.node.storage import tables, witness
 from ipchain.node.storage.database import Database, apply_settings
 from ipchain.node.storage.folder import NodeFolder
-from ipchain.node.storage.witness import Statement
-from ipchain.recovery.diagnosis import Diagnosis, StoreFacts, StoreState, diagnose, facts_of
+from ipchain.node.storage.witness import WitnessState
+from ipchain.recovery.diagnosis import Diagnosis, StoreFacts, StoreState, diagnose, gather_store_facts
 from ipchain.recovery.record_chain import ChainCheck, check_chain
 
 Audit = Callable[[Sequence[bytes]], str | None]
@@ -39,7 +39,7 @@ class Examined:
 
     facts: StoreFacts
     walked: ChainCheck
-    statement: Statement
+    statement: WitnessState
     has_strays: bool
 
     @property
@@ -50,15 +50,15 @@ class Examined:
 
 def check_database(database: Database, genesis: bytes) -> None:
     """Check the file's format, tables and owner. Raises Obstacle and DatabaseFault."""
-    application, version = tables.application(database)
+    application, version = tables.read_file_identity(database)
     if application != tables.APPLICATION_ID:
         raise Obstacle(StoreState.FOREIGN, f"application id {application!r}")
     if version != tables.FORMAT:
         case = StoreState.NEWER if isinstance(version, int) and version > tables.FORMAT else StoreState.FOREIGN
         raise Obstacle(case, f"format {version!r}, known is {tables.FORMAT}")
-    if not tables.has_these_tables(database):
+    if not tables.has_expected_tables(database):
         raise Obstacle(StoreState.FOREIGN, "its tables are not ours")
-    if tables.genesis_of(database) != genesis:
+    if tables.read_genesis(database) != genesis:
         raise Obstacle(StoreState.FOREIGN, "it belongs to another office, network or consensus key")
 
 
@@ -78,24 +78,24 @@ def examine(
     with_records: bool = False,
 ) -> Examined:
     """Check pages, records, witness and marks. Raises Obstacle for malformed pages, DatabaseFault and OSError."""
-    structure = tables.structure(database)
+    structure = tables.check_pages(database)
     if structure != "ok":
         raise Obstacle(StoreState.MALFORMED, structure)
     has_witness = witness.NAME in folder.names()
-    statement = witness.statement(genesis, folder.read(witness.NAME) if has_witness else b"")
-    extent = tables.extent(database)
+    statement = witness.parse_witness(genesis, folder.read(witness.NAME) if has_witness else b"")
+    extent = tables.find_extent(database)
     chain_check = check_chain(
-        tables.entries(database, 1, extent.last),
+        tables.read_entries(database, 1, extent.last),
         genesis,
         witness=statement.newest,
         with_bodies=with_records or audit is not None,
     )
     unusable_witness: Literal["damaged", "missing"] = "damaged" if has_witness else "missing"
-    facts = facts_of(
+    facts = gather_store_facts(
         chain_check,
         statement.newest,
         witness="valid" if statement.newest else unusable_witness,
-        marks=evidence.marks(folder),
+        marks=evidence.list_marks(folder),
         is_copy=tables.is_copy(database),
         has_strays=extent.has_strays,
         root=None if audit is None else audit(chain_check.sound_prefix),

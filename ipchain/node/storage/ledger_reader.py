@@ -17,7 +17,7 @@ from typing import Final, overload
 from ipchain.consensus.core import Record
 from ipchain.errors import invariant
 from ipchain.names import Height
-from ipchain.node.storage.record_codec import restored
+from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.storage.store import Store
 from ipchain.office.messages import BlockRecord
 
@@ -78,7 +78,7 @@ class StoredLedger:
         bodies = self._store.read(first, positions[-1])
         blocks: list[BlockRecord] = []
         for position in positions:
-            record = restored(bodies[position - first])
+            record = decode_stored_record(bodies[position - first])
             assert isinstance(record, BlockRecord), position
             blocks.append(record)
         return tuple(blocks)
@@ -121,7 +121,7 @@ class StoredRecords(Sequence[Record]):
             self._first, offset = index - index % RECORDS_PAGE, index % RECORDS_PAGE
             last = min(self._first + RECORDS_PAGE, self._count)
             self._bodies = self._thread.submit(self._store.read_again, self._first + 1, last).result()
-        record = restored(self._bodies[offset])
+        record = decode_stored_record(self._bodies[offset])
         if type(record) is BlockRecord and record.header.height > self._ledger.height:
             self._ledger.entered(index, (record,))
         return record

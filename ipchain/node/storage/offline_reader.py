@@ -10,11 +10,11 @@ from tempfile import TemporaryDirectory
 from ipchain.consensus.core import Record
 from ipchain.node.storage import tables
 from ipchain.node.storage.quarantine_marks import DATABASE, LOG
-from ipchain.node.storage.record_codec import restored
+from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.storage.sqlite import SqliteDatabase
 
 
-def records_in(data: Path) -> tuple[Record, ...]:
+def read_stored_records(data: Path) -> tuple[Record, ...]:
     """Read all durable records of a stopped office, oldest first.
 
     It reads a copy, because opening a store also repairs it.
@@ -25,7 +25,11 @@ def records_in(data: Path) -> tuple[Record, ...]:
                 shutil.copyfile(data / name, Path(scratch_folder, name))
         database = SqliteDatabase(Path(scratch_folder, DATABASE))
         try:
-            last = tables.extent(database).last
-            return tuple(restored(entry.written.body) for entry in tables.entries(database, 1, last) if entry.written)
+            last = tables.find_extent(database).last
+            return tuple(
+                decode_stored_record(entry.written.body)
+                for entry in tables.read_entries(database, 1, last)
+                if entry.written
+            )
         finally:
             database.close()

@@ -23,7 +23,7 @@ from ipchain.node.storage import quarantine_marks as evidence
 from ipchain.node.storage import reserve as room
 from ipchain.node.storage import tables, vault, witness
 from ipchain.node.storage.atomic_files import copy_database, put_database, put_file
-from ipchain.node.storage.database import Database, DatabaseFault, Trouble
+from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.disk import LOCK, FolderOnDisk
 from ipchain.node.storage.examination import Audit, Examined, Obstacle, check_database, check_settings, examine
 from ipchain.node.storage.folder import FolderLocked, Home, NodeFolder
@@ -34,7 +34,7 @@ from ipchain.node.storage.witness import Slot, Witness
 from ipchain.recovery.diagnosis import Action, Diagnosis, StoreFacts, StoreRefused, StoreState, diagnose
 from ipchain.recovery.record_chain import StoreIdentity, check_chain
 
-OWN = (DATABASE, LOG, witness.NAME, room.NAME, LOCK)
+PRIVATE_FILES = (DATABASE, LOG, witness.NAME, room.NAME, LOCK)
 """The files whose owner and mode are checked."""
 
 _SQLITE_MAGIC = b"SQLite format 3\0"
@@ -69,10 +69,10 @@ def create_store(
         node_folder.make()
         _lock_folder(node_folder, cleanup)
         _check_nothing_was_here(node_folder, genesis)
-        room.take(node_folder, limits or ReserveLimits())
+        room.ensure_reserve(node_folder, limits or ReserveLimits())
         if witness.NAME not in node_folder.names():
-            put_file(node_folder, witness.NAME, witness.fresh(genesis, Slot(0, genesis)))
-        put_database(node_folder, DATABASE, lambda database: tables.lay_out(database, genesis))
+            put_file(node_folder, witness.NAME, witness.encode_witness(genesis, Slot(0, genesis)))
+        put_database(node_folder, DATABASE, lambda database: tables.create_schema(database, genesis))
 
 
 def open_store(
@@ -96,7 +96,7 @@ def open_store(
         if DATABASE not in node_folder.names():
             raise Obstacle(StoreState.ABSENT, str(folder))
         _lock_folder(node_folder, undo)
-        room.take(node_folder, reserve_limits)
+        room.ensure_reserve(node_folder, reserve_limits)
         with _keep_evidence_on_failure(node_folder):
             _check_is_database(node_folder)
         node_folder.sync()
@@ -114,7 +114,7 @@ def open_store(
         # If this fails, the log may have the contents of deposits, so it is not copied as evidence.
         if tables.is_copy(database):
             vault.unpack(database, node_folder)
-        opened = _hand_out(home, node_folder, database, genesis, reserve_limits, examined, diagnosis)
+        opened = _build_opened_store(home, node_folder, database, genesis, reserve_limits, examined, diagnosis)
         undo.pop_all()
         return opened
 
@@ -155,10 +155,10 @@ def restore_store(
             raise UsageError(f"there is a store in {folder}; move it away first")
         if LOG in node_folder.names():
             # A log without its database would be replayed into the restored one.
-            evidence.keep(node_folder)
+            evidence.keep_copies(node_folder)
             node_folder.remove(LOG)
             node_folder.sync()
-        room.take(node_folder, limits or ReserveLimits())
+        room.ensure_reserve(node_folder, limits or ReserveLimits())
         source = backup_folder.connect(backup.name, read_only=True)
         cleanup.callback(source.close)
         check_database(source, genesis)
@@ -182,22 +182,22 @@ def _apply_recovery_rule(node_folder: NodeFolder, database: Database, examined: 
         case Action.MEND:
             _rewrite_repaired_rows(database, examined)
         case Action.REPAIR:
-            evidence.keep(node_folder)
+            evidence.keep_copies(node_folder)
         case Action.QUARANTINE:
             if diagnosis.case is StoreState.QUARANTINED:
-                evidence.renew(node_folder)
+                evidence.rewrite_marks(node_folder)
                 return
-            evidence.keep(node_folder)
+            evidence.keep_copies(node_folder)
             if diagnosis.case is not StoreState.WITNESS_DAMAGED:  # which the peers' confirmation can clear
-                evidence.mark(node_folder, diagnosis.case, f"{diagnosis}\n")
+                evidence.write_mark(node_folder, diagnosis.case, f"{diagnosis}\n")
         case Action.HALT | Action.REFUSE:
-            evidence.keep(node_folder)
+            evidence.keep_copies(node_folder)
             raise StoreRefused(diagnosis)
         case _:
             assert_never(diagnosis.row.action)
 
 
-def _hand_out(
+def _build_opened_store(
     home: Home,
     node_folder: NodeFolder,
     database: Database,
@@ -214,7 +214,7 @@ def _hand_out(
         witness_writer = Witness(node_folder, genesis, examined.statement.next_slot)
     if witness_writer is not None and diagnosis.may_promise:
         witness_writer.write(Slot(chain_check.last, chain_check.head))
-        room.lengthen(node_folder, LOG, limits)
+        room.preallocate_log(node_folder, LOG, limits)
     parts = Parts(home, node_folder, database, witness_writer, genesis, limits, diagnosis, chain_check)
     return OpenedStore(Store(parts), diagnosis, intact_count, records)
 
@@ -227,10 +227,12 @@ def _rewrite_repaired_rows(database: Database, examined: Examined) -> None:
 
 def _restore(source: Database, target: Database, genesis: bytes) -> None:
     source.copy_into(target)
-    tables.enter_log(target)
+    tables.enable_wal(target)
     tables.mark_as_copy(target)
-    structure = tables.structure(target)
-    chain_check = check_chain(tables.entries(target, 1, tables.extent(target).last), genesis, with_bodies=False)
+    structure = tables.check_pages(target)
+    chain_check = check_chain(
+        tables.read_entries(target, 1, tables.find_extent(target).last), genesis, with_bodies=False
+    )
     if structure != "ok" or chain_check.faults:
         faulty_positions = ", ".join(str(fault.place) for fault in chain_check.faults[:10])
         raise Obstacle(
@@ -250,7 +252,7 @@ def _in_one_transaction(database: Database, change: Callable[[], None]) -> None:
 
 def _lock_folder(node_folder: NodeFolder, cleanup: ExitStack) -> None:
     """Check owner and mode, then lock the folder until `cleanup` closes."""
-    problem = node_folder.exposure(OWN)
+    problem = node_folder.exposure(PRIVATE_FILES)
     if problem is not None:
         raise Obstacle(StoreState.EXPOSED, problem)
     node_folder.lock()
@@ -268,8 +270,10 @@ def _check_nothing_was_here(node_folder: NodeFolder, genesis: bytes) -> None:
     names = node_folder.names()
     if DATABASE in names:
         raise UsageError("there is a store already; leave out --new, and it is opened")
-    untouched = witness.NAME not in names or node_folder.read(witness.NAME) == witness.fresh(genesis, Slot(0, genesis))
-    if LOG in names or evidence.marks(node_folder) or not untouched:
+    untouched = witness.NAME not in names or node_folder.read(witness.NAME) == witness.encode_witness(
+        genesis, Slot(0, genesis)
+    )
+    if LOG in names or evidence.list_marks(node_folder) or not untouched:
         raise UsageError("there are remains of a store; an office that lost its disk needs a new consensus key")
 
 
@@ -280,7 +284,7 @@ def _keep_evidence_on_failure(node_folder: NodeFolder) -> Iterator[None]:
         yield
     except (Obstacle, DatabaseFault, OSError) as error:
         try:
-            evidence.keep(node_folder)
+            evidence.keep_copies(node_folder)
         except OSError as copy_error:
             error.add_note(f"no evidence could be kept: {copy_error}")
         raise
@@ -296,7 +300,7 @@ def _convert_to_refusals() -> Iterator[None]:
     except FolderLocked as error:
         raise _build_refusal(StoreState.LOCKED, error) from error
     except DatabaseFault as error:
-        cases = {Trouble.FULL: StoreState.NO_ROOM, Trouble.BUSY: StoreState.LOCKED}
+        cases = {DatabaseFaultKind.FULL: StoreState.NO_ROOM, DatabaseFaultKind.BUSY: StoreState.LOCKED}
         raise _build_refusal(cases.get(error.trouble, StoreState.MALFORMED), error) from error
     except OSError as error:
         raise _build_refusal(

@@ -23,25 +23,25 @@ _MARK: Final = "quarantine."
 _COPY: Final = "evidence."
 
 
-def marks(folder: NodeFolder) -> tuple[str, ...]:
+def list_marks(folder: NodeFolder) -> tuple[str, ...]:
     """List the states that this folder is marked with, sorted."""
     return tuple(
         name.removeprefix(_MARK) for name in folder.names() if name.startswith(_MARK) and not name.endswith(".making")
     )
 
 
-def mark(folder: NodeFolder, state: str, words: str) -> None:
+def write_mark(folder: NodeFolder, state: str, words: str) -> None:
     """Write the mark for this state durably."""
     put_file(folder, f"{_MARK}{state}", words.encode())
 
 
-def renew(folder: NodeFolder) -> None:
+def rewrite_marks(folder: NodeFolder) -> None:
     """Write every mark again, because it may exist only in the page cache."""
-    for state in marks(folder):
+    for state in list_marks(folder):
         put_file(folder, f"{_MARK}{state}", folder.read(f"{_MARK}{state}"))
 
 
-def keep(folder: NodeFolder) -> None:
+def keep_copies(folder: NodeFolder) -> None:
     """Copy the log and the witness, unless there is a copy, or nothing to copy."""
     names = folder.names()
     for name in (LOG, witness.NAME):

@@ -14,30 +14,32 @@ from msgspec import Struct, defstruct, msgpack, structs
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Record
 from ipchain.office.messages import BlockRecord
-from ipchain.recovery.record_kinds import KINDS
+from ipchain.recovery.record_kinds import RECORD_KINDS
 
 Proven = TypeVar("Proven", bound=Struct)
 
 _PROOFS: Final[Any] = reduce(or_, (model.certificate.struct for model in MODELS.values() if model.certificate), None)
 
 
-def readable(kind: type[Struct]) -> type[Struct]:
+def build_decodable_type(kind: type[Struct]) -> type[Struct]:
     """Build a copy of a struct type whose `proof` is the union of all proof types, so that it can be decoded."""
     types: dict[str, Any] = get_type_hints(kind) | {"proof": _PROOFS}
     fields = [(field.name, types[field.name], field.default) for field in structs.fields(kind)]
     return defstruct(kind.__name__, fields, frozen=True, array_like=True, tag=kind.__struct_config__.tag)
 
 
-def plain(decoded: Struct, kind: type[Proven]) -> Proven:
+def convert_decoded(decoded: Struct, kind: type[Proven]) -> Proven:
     """Convert a struct that was decoded with its decodable type back into `kind`."""
     return kind(*(getattr(decoded, name) for name in kind.__struct_fields__))
 
 
-_RECORD_TYPES: Final[Any] = reduce(or_, (readable(kind) if kind is BlockRecord else kind for kind in KINDS))
+_RECORD_TYPES: Final[Any] = reduce(
+    or_, (build_decodable_type(kind) if kind is BlockRecord else kind for kind in RECORD_KINDS)
+)
 _DECODER: Final[msgpack.Decoder[Record]] = msgpack.Decoder(_RECORD_TYPES)
 
 
-def restored(body: bytes) -> Record:
+def decode_stored_record(body: bytes) -> Record:
     """Decode the bytes of a record, which the store has already verified."""
     record = _DECODER.decode(body)
-    return record if type(record) in KINDS else plain(record, BlockRecord)
+    return record if type(record) in RECORD_KINDS else convert_decoded(record, BlockRecord)

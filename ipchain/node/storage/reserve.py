@@ -37,7 +37,7 @@ class ReserveLimits:
         return self.checkpoint_pages * 4096 * 3 // 2
 
 
-def take(folder: NodeFolder, limits: ReserveLimits) -> None:
+def ensure_reserve(folder: NodeFolder, limits: ReserveLimits) -> None:
     """Create the reserve file unless a complete one exists. Raises OSError if there is no space for it."""
     names = folder.names()
     if NAME in names:
@@ -49,7 +49,7 @@ def take(folder: NodeFolder, limits: ReserveLimits) -> None:
     folder.sync()
 
 
-def lengthen(folder: NodeFolder, log: str, limits: ReserveLimits) -> None:
+def preallocate_log(folder: NodeFolder, log: str, limits: ReserveLimits) -> None:
     """Extend the write-ahead log to its full size now, if the disk has enough space.
 
     While a file grows, every sync writes its length too, and the file system makes that wait for whatever else changes
@@ -59,7 +59,7 @@ def lengthen(folder: NodeFolder, log: str, limits: ReserveLimits) -> None:
         folder.lengthen(log, limits.log_bytes)
 
 
-def give_up(folder: NodeFolder) -> bool:
+def release_reserve(folder: NodeFolder) -> bool:
     """Free the reserve; False when it was used already."""
     if NAME not in folder.names():
         return False

@@ -9,15 +9,15 @@ from pathlib import Path
 from typing import Final, cast
 
 from ipchain.errors import invariant
-from ipchain.node.storage.database import Database, DatabaseFault, SqlValue, Trouble
+from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind, SqlValue
 
 _FAULT_KINDS: Final = {
-    sqlite3.SQLITE_FULL: Trouble.FULL,
-    sqlite3.SQLITE_CORRUPT: Trouble.MALFORMED,
-    sqlite3.SQLITE_NOTADB: Trouble.MALFORMED,
-    sqlite3.SQLITE_FORMAT: Trouble.MALFORMED,
-    sqlite3.SQLITE_BUSY: Trouble.BUSY,
-    sqlite3.SQLITE_LOCKED: Trouble.BUSY,
+    sqlite3.SQLITE_FULL: DatabaseFaultKind.FULL,
+    sqlite3.SQLITE_CORRUPT: DatabaseFaultKind.MALFORMED,
+    sqlite3.SQLITE_NOTADB: DatabaseFaultKind.MALFORMED,
+    sqlite3.SQLITE_FORMAT: DatabaseFaultKind.MALFORMED,
+    sqlite3.SQLITE_BUSY: DatabaseFaultKind.BUSY,
+    sqlite3.SQLITE_LOCKED: DatabaseFaultKind.BUSY,
 }
 
 _NO_CHECKPOINT_ON_CLOSE: Final = 1006
@@ -82,4 +82,4 @@ class SqliteDatabase:
 def _convert_error(error: sqlite3.Error) -> DatabaseFault:
     code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & _PRIMARY
     name = getattr(error, "sqlite_errorname", type(error).__name__)
-    return DatabaseFault(_FAULT_KINDS.get(code, Trouble.FAILED), f"{name}: {error}")
+    return DatabaseFault(_FAULT_KINDS.get(code, DatabaseFaultKind.FAILED), f"{name}: {error}")

@@ -18,21 +18,21 @@ from ipchain.node.storage import quarantine_marks as evidence
 from ipchain.node.storage import reserve as room
 from ipchain.node.storage import tables
 from ipchain.node.storage.atomic_files import copy_database
-from ipchain.node.storage.database import Database, DatabaseFault, Trouble
+from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.errors import RecordDamaged, StorageFull, StorageStopped
 from ipchain.node.storage.folder import Home, NodeFolder
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.witness import Slot, Witness
 from ipchain.recovery.diagnosis import Diagnosis, StoreState
 from ipchain.recovery.record_chain import (
+    CHECKPOINT_INTERVAL,
     KIND_CODES,
-    STATION,
     ChainCheck,
     Fault,
     RecordLink,
     check_chain,
     digest_of_body,
-    seal,
+    seal_record,
 )
 from ipchain.recovery.record_kinds import StoredRecord
 
@@ -134,7 +134,7 @@ class Store:
         sealed: list[tuple[RecordLink, bytes]] = []
         head = self._head
         for position, record in enumerate(records, self._last + 1):
-            link = seal(head, position, KIND_CODES[record.kind], record.body)
+            link = seal_record(head, position, KIND_CODES[record.kind], record.body)
             sealed.append((link, record.body))
             head = link.chain
         try:
@@ -145,7 +145,7 @@ class Store:
                 self._parts.witness.write(Slot(self._last + len(sealed), head))
             self._last += len(sealed)
             self._head = head
-            self._stations |= {link.place: link.chain for link, _ in sealed if link.place % STATION == 0}
+            self._stations |= {link.place: link.chain for link, _ in sealed if link.place % CHECKPOINT_INTERVAL == 0}
             self._checkpoint_if_due(sealed)
         except (DatabaseFault, OSError) as error:
             raise self._stop(_build_stop_error("append", error)) from error
@@ -165,7 +165,7 @@ class Store:
 
     def _use_reserve(self, fault: DatabaseFault) -> None:
         """Free the reserve, once; no new append begins afterwards. Re-raises any fault other than a full disk."""
-        if fault.trouble is not Trouble.FULL or not room.give_up(self._parts.folder):
+        if fault.trouble is not DatabaseFaultKind.FULL or not room.release_reserve(self._parts.folder):
             raise fault
         self._is_reserve_used = True
 
@@ -200,9 +200,9 @@ class Store:
         self._check_alive()
         is_in_range = 1 <= first <= last <= self._last
         invariant(is_in_range, "store.reads-what-is-there", first=first, last=last, held=self._last)
-        after = (first - 1) // STATION * STATION
+        after = (first - 1) // CHECKPOINT_INTERVAL * CHECKPOINT_INTERVAL
         try:
-            entries = tables.entries(self._parts.database, after + 1, last)
+            entries = tables.read_entries(self._parts.database, after + 1, last)
             chain_check = check_chain(entries, self._stations[after], after=after)
         except DatabaseFault as error:
             raise self._stop(_build_stop_error("read", error)) from error
@@ -219,7 +219,7 @@ class Store:
         """Read like `read`, but check only each record's own hash. Use it soon after opening verified the chain."""
         self._check_alive()
         try:
-            rows = tuple(tables.bodies(self._parts.database, first, last))
+            rows = tuple(tables.read_bodies(self._parts.database, first, last))
         except DatabaseFault as error:
             raise self._stop(_build_stop_error("read", error)) from error
         if len(rows) != last + 1 - first or any(digest_of_body(body) != digest for digest, body in rows):
@@ -233,7 +233,7 @@ class Store:
         """
         self._check_alive()
         try:
-            body = tables.body_under(self._parts.database, digest)
+            body = tables.find_body(self._parts.database, digest)
         except DatabaseFault as error:
             raise self._stop(_build_stop_error("find", error)) from error
         return body if digest_of_body(body) == digest else None
@@ -290,8 +290,8 @@ class Store:
         self._check_alive()
         self._may_promise = False
         try:
-            evidence.keep(self._parts.folder)
-            evidence.mark(self._parts.folder, evidence.SET_BACK, f"{explanation}\n")
+            evidence.keep_copies(self._parts.folder)
+            evidence.write_mark(self._parts.folder, evidence.SET_BACK, f"{explanation}\n")
         except OSError as error:
             raise self._stop(_build_stop_error("mark", error)) from error
 
@@ -336,7 +336,7 @@ class Store:
 
 
 def _build_stop_error(operation: str, error: Exception) -> StorageStopped:
-    is_full = isinstance(error, DatabaseFault) and error.trouble is Trouble.FULL
+    is_full = isinstance(error, DatabaseFault) and error.trouble is DatabaseFaultKind.FULL
     if is_full or (isinstance(error, OSError) and error.errno in room.ERRNOS):
         return StorageFull(f"{operation}: {error}")
     return StorageStopped(f"{operation}: {error}")

@@ -11,9 +11,9 @@ Not here: the chain itself (`recovery.record_chain`).
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from ipchain.node.storage.database import Database, DatabaseFault, SqlValue, Trouble
+from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind, SqlValue
 from ipchain.office import footprint
-from ipchain.recovery.record_chain import Entry, RecordLink, SecondCopy, Written
+from ipchain.recovery.record_chain import RecordLink, RecordRow, RowPair, SecondCopy
 
 APPLICATION_ID: Final = 0x69704348
 """'ipCH' in the header of the file."""
@@ -65,10 +65,10 @@ class Extent(NamedTuple):
     has_strays: bool
 
 
-def lay_out(database: Database, genesis: bytes) -> None:
+def create_schema(database: Database, genesis: bytes) -> None:
     """Make an empty file into an empty store."""
     database.run(f"PRAGMA page_size={PAGE_BYTES}")
-    enter_log(database)
+    enable_wal(database)
     database.run("PRAGMA synchronous=FULL")
     database.run("BEGIN IMMEDIATE")
     database.run(f"PRAGMA application_id={APPLICATION_ID}")
@@ -99,7 +99,7 @@ def count_facts(database: Database, prefix: str) -> int:
     return _coerce_int(count)
 
 
-def facts_under(database: Database, prefix: str) -> Iterator[bytes]:
+def read_facts(database: Database, prefix: str) -> Iterator[bytes]:
     """Yield the values whose names extend this prefix. Only a few are in memory at a time."""
     last: SqlValue = prefix
     while rows := database.run(_SELECT_FACTS, (last, f"{prefix}*", ROWS_AT_ONCE)):
@@ -126,13 +126,13 @@ def purge_facts(database: Database, prefix: str) -> None:
     database.run("DELETE FROM facts WHERE name = ?", (prefix,))
 
 
-def enter_log(database: Database) -> None:
+def enable_wal(database: Database) -> None:
     """Switch to write-ahead logging."""
     database.run("PRAGMA locking_mode=EXCLUSIVE")
     database.run("PRAGMA journal_mode=WAL")
 
 
-def leave_log(database: Database) -> None:
+def disable_wal(database: Database) -> None:
     """Switch write-ahead logging off, so that the database is one file."""
     database.run("PRAGMA locking_mode=EXCLUSIVE")
     database.run("PRAGMA journal_mode=DELETE")
@@ -143,23 +143,23 @@ def checkpoint(database: Database, mode: str) -> int:
     rows = database.run(f"PRAGMA wal_checkpoint({mode})")
     busy, pages, moved = rows[0] if rows else (1, -1, -1)
     if busy != 0 or pages != moved or not isinstance(pages, int):
-        raise DatabaseFault(Trouble.FAILED, f"checkpoint moved {moved!r} of {pages!r} pages, busy {busy!r}")
+        raise DatabaseFault(DatabaseFaultKind.FAILED, f"checkpoint moved {moved!r} of {pages!r} pages, busy {busy!r}")
     return pages
 
 
-def application(database: Database) -> tuple[SqlValue, SqlValue]:
+def read_file_identity(database: Database) -> tuple[SqlValue, SqlValue]:
     """Return the file's application id and the version of its tables."""
     (identity,), (version,) = *database.run("PRAGMA application_id"), *database.run("PRAGMA user_version")
     return identity, version
 
 
-def has_these_tables(database: Database) -> bool:
+def has_expected_tables(database: Database) -> bool:
     """True when the file has exactly our tables: nothing planted, such as a trigger, and nothing gone."""
     rows = database.run("SELECT CAST(name AS BLOB), CAST(sql AS BLOB) FROM sqlite_master")
     return {row[0]: row[1] for row in rows} == {name.encode(): sql.encode() for name, sql in TABLES.items()}
 
 
-def genesis_of(database: Database) -> SqlValue:
+def read_genesis(database: Database) -> SqlValue:
     """Return the chain value before the first record, which identifies the owner."""
     return _read_fact(database, _GENESIS)
 
@@ -169,13 +169,13 @@ def is_copy(database: Database) -> bool:
     return _read_fact(database, _COPY) is not None
 
 
-def structure(database: Database) -> str:
+def check_pages(database: Database) -> str:
     """Return 'ok', or the first problem that SQLite finds with the pages."""
     rows = database.run("PRAGMA quick_check(1)")
     return str(rows[0][0]) if rows else "no answer"
 
 
-def extent(database: Database) -> Extent:
+def find_extent(database: Database) -> Extent:
     """Find the last position. Raises DatabaseFault if both tables are damaged.
 
     A table is trusted if its positions are 1 to n without a gap. A damaged row number breaks that in one of them.
@@ -183,11 +183,11 @@ def extent(database: Database) -> Extent:
     sizes = [_count_rows(database, table) for table in ("records", "seals")]
     trusted_counts = [count for count, is_gapless in sizes if is_gapless]
     if not trusted_counts:
-        raise DatabaseFault(Trouble.MALFORMED, "both tables have gaps in their places")
+        raise DatabaseFault(DatabaseFaultKind.MALFORMED, "both tables have gaps in their places")
     return Extent(max(trusted_counts), has_strays=len(trusted_counts) < len(sizes))
 
 
-def entries(database: Database, first: int, last: int) -> Iterator[Entry]:
+def read_entries(database: Database, first: int, last: int) -> Iterator[RowPair]:
     """Yield the rows of both tables for each position from `first` to `last`, inclusive.
 
     Everything is read as bytes, so that a damaged type cannot raise an error where text is decoded.
@@ -197,10 +197,10 @@ def entries(database: Database, first: int, last: int) -> Iterator[Entry]:
         records = {row.place: row for row in map(_parse_record_row, database.run(_SELECT_RECORDS, span))}
         seals = {row.place: row for row in map(_parse_seal_row, database.run(_SELECT_SEALS, span))}
         for position in range(span[0], span[1] + 1):
-            yield Entry(position, records.get(position), seals.get(position))
+            yield RowPair(position, records.get(position), seals.get(position))
 
 
-def bodies(database: Database, first: int, last: int) -> list[tuple[bytes, bytes]]:
+def read_bodies(database: Database, first: int, last: int) -> list[tuple[bytes, bytes]]:
     """Return the digest and the bytes of each existing record from `first` to `last`, inclusive and in order."""
     return [
         (row.digest, row.body)
@@ -208,7 +208,7 @@ def bodies(database: Database, first: int, last: int) -> list[tuple[bytes, bytes
     ]
 
 
-def body_under(database: Database, digest: bytes) -> bytes:
+def find_body(database: Database, digest: bytes) -> bytes:
     """Return the bytes of the first record whose seal has this digest, unverified; empty if there is none."""
     rows = database.run(
         "SELECT CAST(body AS BLOB) FROM records WHERE place = (SELECT min(place) FROM seals WHERE digest = ?)",
@@ -255,9 +255,9 @@ def _count_rows(database: Database, table: str) -> tuple[int, bool]:
     return count, count == 0 or (first == 1 and last == count)
 
 
-def _parse_record_row(row: tuple[SqlValue, ...]) -> Written:
+def _parse_record_row(row: tuple[SqlValue, ...]) -> RecordRow:
     position, kind, digest, before, body = row
-    return Written(
+    return RecordRow(
         _coerce_int(position), _coerce_int(kind), _coerce_bytes(body), _coerce_bytes(digest), _coerce_bytes(before)
     )
 

@@ -36,10 +36,10 @@ class FolderVault(MutableMapping[DepositKey, DepositContents]):
             self._shred(_TEMPORARY_NAME)
 
     def __contains__(self, key: object) -> bool:
-        return _name_of(key) in self._names
+        return _derive_file_name(key) in self._names
 
     def __getitem__(self, key: DepositKey) -> DepositContents:
-        deposit = _read(self._folder, _name_of(key))
+        deposit = _read(self._folder, _derive_file_name(key))
         if deposit is None:
             raise KeyError(key)
         return deposit[1]
@@ -48,19 +48,19 @@ class FolderVault(MutableMapping[DepositKey, DepositContents]):
         try:
             self._folder.create(_TEMPORARY_NAME, encode((key, contents)))
             with suppress(OSError):  # a file that cannot be read is replaced all the same
-                self._shred(_name_of(key))
-            self._folder.rename(_TEMPORARY_NAME, _name_of(key))
+                self._shred(_derive_file_name(key))
+            self._folder.rename(_TEMPORARY_NAME, _derive_file_name(key))
         except OSError:
             with suppress(OSError):
                 self._shred(_TEMPORARY_NAME)
             raise
-        self._names.add(_name_of(key))
+        self._names.add(_derive_file_name(key))
         self._folder.sync()
 
     def __delitem__(self, key: DepositKey) -> None:
         if key not in self:
             raise KeyError(key)
-        self._shred(_name_of(key))
+        self._shred(_derive_file_name(key))
 
     def __iter__(self) -> Iterator[DepositKey]:
         return iter([deposit[0] for name in sorted(self._names) if (deposit := _read(self._folder, name))])
@@ -95,24 +95,24 @@ class GuardedVault(FolderVault):
 
     def __setitem__(self, key: DepositKey, contents: DepositContents) -> None:
         super().__setitem__(key, contents)
-        self._forget(_name_of(key))
+        self._forget(_derive_file_name(key))
         self.is_unchanged(key, contents)
 
     def __delitem__(self, key: DepositKey) -> None:
-        self._forget(_name_of(key))
+        self._forget(_derive_file_name(key))
         super().__delitem__(key)
 
     def has_file(self, key: DepositKey) -> bool:
         """True if there is a file, however damaged."""
         try:
-            self._folder.head(_name_of(key), 0)
+            self._folder.head(_derive_file_name(key), 0)
         except OSError as error:
             return not isinstance(error, FileNotFoundError)
         return True
 
     def is_unchanged(self, key: DepositKey, contents: DepositContents) -> bool:
         """True if the contents match their checksum. Those without one, from a backup or moved here, get it now."""
-        name, checksum = _name_of(key), _compute_checksum((key, contents))
+        name, checksum = _derive_file_name(key), _compute_checksum((key, contents))
         if name not in self._checksums:
             self._names.add(name)
             self._checksums[name] = checksum
@@ -149,9 +149,9 @@ def pack(folder: NodeFolder, backup: Database) -> None:
         )
 
 
-def packed_in(backup: Database) -> Iterator[tuple[DepositKey, DepositContents]]:
+def read_packed_deposits(backup: Database) -> Iterator[tuple[DepositKey, DepositContents]]:
     """Yield the readable contents that a backup carries."""
-    for raw in tables.facts_under(backup, PREFIX):
+    for raw in tables.read_facts(backup, PREFIX):
         with suppress(EncodingError, MemoryError):
             yield decode(raw, tuple[DepositKey, DepositContents])
 
@@ -164,7 +164,7 @@ def unpack(database: Database, folder: NodeFolder) -> None:
     if folder.free_bytes() < count * UNPACKING_BYTES:
         raise OSError(errno.ENOSPC, f"the deposits of the backup need {count * UNPACKING_BYTES >> 10:,} KiB of disk")
     vault = FolderVault(folder)
-    for key, contents in packed_in(database):
+    for key, contents in read_packed_deposits(database):
         vault.setdefault(key, contents)
     tables.purge_facts(database, PREFIX)
 
@@ -178,7 +178,7 @@ def _compute_checksum(contents: object) -> str:
     return digest(encode(contents)).hex()
 
 
-def _name_of(key: object) -> str:
+def _derive_file_name(key: object) -> str:
     return PREFIX + _compute_checksum(key)
 
 
@@ -187,4 +187,4 @@ def _read(folder: NodeFolder, name: str) -> tuple[DepositKey, DepositContents] |
         deposit = decode(folder.read(name), tuple[DepositKey, DepositContents])
     except (OSError, EncodingError, MemoryError):  # a damaged array may claim any length
         return None
-    return deposit if _name_of(deposit[0]) == name else None
+    return deposit if _derive_file_name(deposit[0]) == name else None

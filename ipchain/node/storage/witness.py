@@ -33,7 +33,7 @@ class Slot(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Statement:
+class WitnessState:
     """The file's newest valid slot (None if both are invalid), and the index of the slot to write next."""
 
     newest: Slot | None
@@ -58,7 +58,7 @@ def decode_slot(genesis: bytes, raw: bytes) -> Slot | None:
     return Slot(int.from_bytes(numbers[:8], "big"), numbers[8:])
 
 
-def statement(genesis: bytes, raw: bytes) -> Statement:
+def parse_witness(genesis: bytes, raw: bytes) -> WitnessState:
     """Read both slots. The one to write next is never the newest valid one."""
     newest: Slot | None = None
     newest_index = SLOTS - 1
@@ -66,10 +66,10 @@ def statement(genesis: bytes, raw: bytes) -> Statement:
         slot = decode_slot(genesis, raw[index * SLOT_BYTES : (index + 1) * SLOT_BYTES])
         if slot is not None and (newest is None or slot.place > newest.place):
             newest, newest_index = slot, index
-    return Statement(newest, (newest_index + 1) % SLOTS)
+    return WitnessState(newest, (newest_index + 1) % SLOTS)
 
 
-def fresh(genesis: bytes, slot: Slot) -> bytes:
+def encode_witness(genesis: bytes, slot: Slot) -> bytes:
     """Encode a whole witness file, with this value in both slots."""
     return encode_slot(genesis, slot) * SLOTS
 

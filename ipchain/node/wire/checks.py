@@ -26,18 +26,18 @@ from ipchain.node.wire.frame import (
     PURPOSE,
     VERSION,
     Header,
+    build_frame_statement,
     network_tag,
-    statement,
     unpack,
 )
-from ipchain.node.wire.kinds import Kind, by_code, kinds_of
-from ipchain.node.wire.last_heard import shown
+from ipchain.node.wire.kinds import Kind, index_kinds_by_code, list_message_kinds
+from ipchain.node.wire.last_heard import build_frame_proof
 from ipchain.node.wire.limits import (
     BAD_SIGNATURES,
     BAD_SIGNATURES_WITHIN_US,
-    MOST_FRAME_BYTES,
-    MOST_ITEMS,
-    MOST_VIEWS_AHEAD,
+    MAX_FRAME_BYTES,
+    MAX_ITEMS,
+    MAX_VIEWS_AHEAD,
     MUTE_US,
 )
 from ipchain.node.wire.members import Consortium, EpochMembers
@@ -97,9 +97,9 @@ class Peer:
     def keep(self, header: Header, frame: bytes) -> None:
         """Keep a validly signed frame if it has a higher record count or instance number than all before."""
         if (header.epoch, header.records) > self.longest:
-            self.longest, self.latest = (header.epoch, header.records), shown(frame)
+            self.longest, self.latest = (header.epoch, header.records), build_frame_proof(frame)
         if (rank := (header.instance, header.records > 0)) > self.newest[0]:
-            self.newest = rank, shown(frame)
+            self.newest = rank, build_frame_proof(frame)
             self.voter = header.instance if header.records else self.voter
 
 
@@ -117,9 +117,9 @@ class Receiver:
         self.current_view = current_view
         self.peers = peers
         self.network_tag = network_tag(consortium.network)
-        self.kinds = by_code(consortium.protocol)
+        self.kinds = index_kinds_by_code(consortium.protocol)
         self.decoders: Mapping[type[Message], msgspec.msgpack.Decoder[Any]] = {
-            kind.message: msgspec.msgpack.Decoder(kind.message) for kind in kinds_of(consortium.protocol)
+            kind.message: msgspec.msgpack.Decoder(kind.message) for kind in list_message_kinds(consortium.protocol)
         }
 
 
@@ -149,7 +149,7 @@ class Incoming:
 
 def length(_: Receiver, frame: Incoming) -> Reason | None:
     """The length is within the limits."""
-    return None if LEAST_FRAME_BYTES <= len(frame.data) <= MOST_FRAME_BYTES else Reason.LENGTH
+    return None if LEAST_FRAME_BYTES <= len(frame.data) <= MAX_FRAME_BYTES else Reason.LENGTH
 
 
 def magic(_: Receiver, frame: Incoming) -> Reason | None:
@@ -219,7 +219,7 @@ def signature(receiver: Receiver, frame: Incoming) -> Reason | None:
     """The sender signed exactly these bytes."""
     data = frame.data
     frame.payload = data[HEADER_BYTES:-SIGNATURE_BYTES]
-    signed_bytes = statement(receiver.consortium.protocol, frame.header, data[:HEADER_BYTES], frame.payload)
+    signed_bytes = build_frame_statement(receiver.consortium.protocol, frame.header, data[:HEADER_BYTES], frame.payload)
     if not frame.epoch_members.verifier.verify(frame.sender, PURPOSE, signed_bytes, data[-SIGNATURE_BYTES:]):
         frame.peer.failures.bad_signature(frame.now_us)
         return Reason.SIGNATURE
@@ -246,9 +246,9 @@ def _reject_own_frame(receiver: Receiver, frame: Incoming) -> Reason | None:
 
 def scan(_: Receiver, frame: Incoming) -> Reason | None:
     """The payload is safe to decode. The scan is charged to the sender."""
-    values = prescan.values_in(frame.payload)
+    values = prescan.count_payload_values(frame.payload)
     if isinstance(values, Reason):
-        frame.peer.buckets.scanned(MOST_ITEMS)
+        frame.peer.buckets.scanned(MAX_ITEMS)
         return values
     frame.peer.buckets.scanned(values)
     return None
@@ -273,7 +273,7 @@ def ranges(receiver: Receiver, frame: Incoming) -> Reason | None:
     kind, message = frame.kind, frame.message
     if not is_in_range(message):
         return Reason.RANGE
-    if kind.view_of is not None and kind.view_of(message) > receiver.current_view + MOST_VIEWS_AHEAD:
+    if kind.view_of is not None and kind.view_of(message) > receiver.current_view + MAX_VIEWS_AHEAD:
         return Reason.VIEW_AHEAD
     return None
 

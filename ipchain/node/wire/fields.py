@@ -22,8 +22,8 @@ from ipchain.errors import invariant
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.node.wire.last_heard import SHOWN_BYTES, Recall, Recalled
-from ipchain.node.wire.limits import MOST_ENTRIES, MOST_ITEMS, MOST_MEMBERS, MOST_STRING_BYTES
+from ipchain.node.wire.last_heard import FRAME_PROOF_BYTES, Recall, Recalled
+from ipchain.node.wire.limits import MAX_ENTRIES, MAX_ITEMS, MAX_MEMBERS, MAX_STRING_BYTES
 from ipchain.node.wire.node_messages import (
     EndorsementGiven,
     EndorsementWanted,
@@ -144,7 +144,7 @@ Range = Number | Flag | Code | Octets | Many | Fields | Either
 """Any constraint on a field."""
 
 
-def _fields(kind: type[Struct], **ranges: Range) -> Fields:
+def _define_fields(kind: type[Struct], **ranges: Range) -> Fields:
     return Fields(kind, ranges, paired="signers" in ranges)
 
 
@@ -152,8 +152,8 @@ _CODE: Final = Code()
 _FLAG: Final = Flag()
 _DIGEST: Final = Octets(32, 32)
 _SIGNATURE: Final = Octets(SIGNATURE_BYTES, SIGNATURE_BYTES)
-_SIGNATURES: Final = Many(_SIGNATURE, 0, MOST_MEMBERS)
-_SIGNERS: Final = Many(_CODE, 0, MOST_MEMBERS, rising=True)
+_SIGNATURES: Final = Many(_SIGNATURE, 0, MAX_MEMBERS)
+_SIGNERS: Final = Many(_CODE, 0, MAX_MEMBERS, rising=True)
 _RAFT: Final = Number(0, raft.LARGEST_NUMBER)
 _TERM: Final = Number(1, raft.LARGEST_NUMBER)
 _PBFT: Final = Number(0, pbft.LARGEST)
@@ -164,23 +164,23 @@ _ROUND: Final = Number(0, tendermint.LARGEST)
 
 # ---- what messages are made of ------------------------------------------------------------------
 
-_ENTRY: Final = _fields(SignedTransaction, body=Octets(1, MOST_STRING_BYTES), signature=_SIGNATURE)
-_BATCH: Final = _fields(
-    Batch, proposer=_CODE, proposed_at=Number(0, pbft.LARGEST), entries=Many(_ENTRY, 0, MOST_ENTRIES)
+_ENTRY: Final = _define_fields(SignedTransaction, body=Octets(1, MAX_STRING_BYTES), signature=_SIGNATURE)
+_BATCH: Final = _define_fields(
+    Batch, proposer=_CODE, proposed_at=Number(0, pbft.LARGEST), entries=Many(_ENTRY, 0, MAX_ENTRIES)
 )
 _LOG_ENTRY: Final = Either(
     (
-        _fields(raft.Entry, term=_TERM, batch=_BATCH),
-        _fields(
+        _define_fields(raft.Entry, term=_TERM, batch=_BATCH),
+        _define_fields(
             raft.ChangeEntry,
             term=_TERM,
             batch=_BATCH,
-            voters=Many(_CODE, 1, MOST_MEMBERS),
-            outgoing=Many(_CODE, 0, MOST_MEMBERS),
+            voters=Many(_CODE, 1, MAX_MEMBERS),
+            outgoing=Many(_CODE, 0, MAX_MEMBERS),
         ),
     )
 )
-_PREPARED: Final = _fields(
+_PREPARED: Final = _define_fields(
     pbft.PreparedCertificate,
     view=_PBFT,
     sequence=_SEQUENCE,
@@ -189,7 +189,7 @@ _PREPARED: Final = _fields(
     signers=_SIGNERS,
     signatures=_SIGNATURES,
 )
-_COMMITTED: Final = _fields(
+_COMMITTED: Final = _define_fields(
     pbft.CommitCertificate,
     view=_PBFT,
     sequence=_SEQUENCE,
@@ -197,25 +197,25 @@ _COMMITTED: Final = _fields(
     signers=_SIGNERS,
     signatures=_SIGNATURES,
 )
-_STABLE: Final = _fields(
+_STABLE: Final = _define_fields(
     pbft.CheckpointCertificate, sequence=_PBFT, digest=_DIGEST, signers=_SIGNERS, signatures=_SIGNATURES
 )
-_CARRIED: Final = _fields(pbft.Carried, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE)
-_VIEW_CHANGE: Final = _fields(
+_CARRIED: Final = _define_fields(pbft.Carried, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE)
+_VIEW_CHANGE: Final = _define_fields(
     pbft.ViewChange,
     view=_LATER_VIEW,
     office=_CODE,
     stable=_STABLE,
-    prepared=Many(_PREPARED, 0, MOST_ITEMS),
+    prepared=Many(_PREPARED, 0, MAX_ITEMS),
     signature=_SIGNATURE,
 )
 
 _HOTSTUFF: Final = Number(0, hotstuff.LARGEST)
 _ABOVE_ROOT: Final = Number(1, hotstuff.LARGEST)  # views and heights begin with 1
-_NODE: Final = _fields(
+_NODE: Final = _define_fields(
     hotstuff.Node, epoch=_HOTSTUFF, height=_ABOVE_ROOT, view=_ABOVE_ROOT, parent=_DIGEST, batch=_DIGEST
 )
-_QUORUM: Final = _fields(
+_QUORUM: Final = _define_fields(
     hotstuff.QuorumCertificate,
     epoch=_HOTSTUFF,
     view=_HOTSTUFF,
@@ -223,22 +223,22 @@ _QUORUM: Final = _fields(
     signers=_SIGNERS,
     signatures=_SIGNATURES,
 )
-_TIMEOUTS: Final = _fields(
+_TIMEOUTS: Final = _define_fields(
     hotstuff.TimeoutCertificate,
     epoch=_HOTSTUFF,
     view=_ABOVE_ROOT,
     high=_QUORUM,
     signers=_SIGNERS,
-    certified=Many(_HOTSTUFF, 0, MOST_MEMBERS),
+    certified=Many(_HOTSTUFF, 0, MAX_MEMBERS),
     signatures=_SIGNATURES,
 )
-_COMMIT_PROOF: Final = _fields(
-    hotstuff.CommitProof, chain=Number(2, 3), nodes=Many(_NODE, 2, MOST_ITEMS), certificate=_QUORUM
+_COMMIT_PROOF: Final = _define_fields(
+    hotstuff.CommitProof, chain=Number(2, 3), nodes=Many(_NODE, 2, MAX_ITEMS), certificate=_QUORUM
 )
 
 _AUTHORITY: Final = Number(0, authority.LARGEST)
 _FIRST_TURN: Final = Number(1, authority.LARGEST)  # turns and heights begin with 1
-_HEADER: Final = _fields(
+_HEADER: Final = _define_fields(
     authority.Header,
     epoch=_AUTHORITY,
     height=_FIRST_TURN,
@@ -249,13 +249,13 @@ _HEADER: Final = _fields(
     signer=_CODE,
     signature=_SIGNATURE,
 )
-_BUILT: Final = _fields(authority.Built, headers=Many(_HEADER, 1, MOST_ITEMS))
+_BUILT: Final = _define_fields(authority.Built, headers=Many(_HEADER, 1, MAX_ITEMS))
 
-_SEAL: Final = _fields(hub.Seal, height=_SEQUENCE, digest=_DIGEST, hub=_CODE, signature=_SIGNATURE)
-_POLKA: Final = _fields(
+_SEAL: Final = _define_fields(hub.Seal, height=_SEQUENCE, digest=_DIGEST, hub=_CODE, signature=_SIGNATURE)
+_POLKA: Final = _define_fields(
     tendermint.Polka, height=_HEIGHT, round=_ROUND, digest=_DIGEST, signers=_SIGNERS, signatures=_SIGNATURES
 )
-_PRECOMMITTED: Final = _fields(
+_PRECOMMITTED: Final = _define_fields(
     tendermint.CommitCertificate,
     height=_HEIGHT,
     round=_ROUND,
@@ -267,70 +267,70 @@ _PRECOMMITTED: Final = _fields(
 # ---- messages -----------------------------------------------------------------------------------
 
 _MESSAGES: Final = (
-    _fields(Relay, entries=Many(_ENTRY, 1, MOST_ENTRIES)),
-    _fields(Recall),
-    _fields(Recalled, life=_RAFT, shown=Octets(0, SHOWN_BYTES)),
-    _fields(RecordWanted, digest=Octets(16, 16)),
-    _fields(RecordGiven, body=Octets(1, MOST_STRING_BYTES)),
-    _fields(Gone),
-    _fields(EndorsementWanted, statement=Octets(1, MOST_STRING_BYTES)),
-    _fields(EndorsementGiven, statement=_DIGEST, signature=_SIGNATURE),
-    _fields(PeerReport, time_us=Number(0, 2**62), height=_PBFT, block=_DIGEST, editions=Number(1, 2**16)),
-    _fields(StartHints, height=_RAFT, voter=_RAFT),
+    _define_fields(Relay, entries=Many(_ENTRY, 1, MAX_ENTRIES)),
+    _define_fields(Recall),
+    _define_fields(Recalled, life=_RAFT, shown=Octets(0, FRAME_PROOF_BYTES)),
+    _define_fields(RecordWanted, digest=Octets(16, 16)),
+    _define_fields(RecordGiven, body=Octets(1, MAX_STRING_BYTES)),
+    _define_fields(Gone),
+    _define_fields(EndorsementWanted, statement=Octets(1, MAX_STRING_BYTES)),
+    _define_fields(EndorsementGiven, statement=_DIGEST, signature=_SIGNATURE),
+    _define_fields(PeerReport, time_us=Number(0, 2**62), height=_PBFT, block=_DIGEST, editions=Number(1, 2**16)),
+    _define_fields(StartHints, height=_RAFT, voter=_RAFT),
     # Raft: terms and indices.
-    _fields(raft.PreVote, term=_TERM, last_index=_RAFT, last_term=_RAFT),
-    _fields(raft.PreVoteReply, term=_RAFT, granted=_FLAG),
-    _fields(raft.RequestVote, term=_TERM, last_index=_RAFT, last_term=_RAFT),
-    _fields(raft.RequestVoteReply, term=_RAFT, granted=_FLAG),
-    _fields(
+    _define_fields(raft.PreVote, term=_TERM, last_index=_RAFT, last_term=_RAFT),
+    _define_fields(raft.PreVoteReply, term=_RAFT, granted=_FLAG),
+    _define_fields(raft.RequestVote, term=_TERM, last_index=_RAFT, last_term=_RAFT),
+    _define_fields(raft.RequestVoteReply, term=_RAFT, granted=_FLAG),
+    _define_fields(
         raft.AppendEntries,
         term=_TERM,
         previous_index=_RAFT,
         previous_term=_RAFT,
-        entries=Many(_LOG_ENTRY, 0, MOST_ENTRIES),
+        entries=Many(_LOG_ENTRY, 0, MAX_ENTRIES),
         commit=_RAFT,
     ),
-    _fields(raft.AppendAccepted, term=_RAFT, match=_RAFT),
-    _fields(raft.AppendRefused, term=_RAFT, previous_index=_RAFT, hint_index=_RAFT, hint_term=_RAFT),
-    _fields(raft.Heartbeat, term=_TERM, beat=_RAFT, commit=_RAFT, expected=_RAFT),
-    _fields(raft.HeartbeatReply, term=_RAFT, beat=_RAFT, expected=_RAFT, verified=_RAFT),
-    _fields(raft.StandNow, term=_TERM),
-    _fields(raft.ClaimLead, term=_TERM, last_index=_RAFT, last_term=_RAFT),
-    _fields(raft.ReadIndex, term=_TERM, number=_RAFT),
-    _fields(raft.ReadIndexReply, term=_TERM, number=_RAFT, index=_RAFT),
-    _fields(raft.LedgerWanted, term=_TERM, height=_RAFT),
+    _define_fields(raft.AppendAccepted, term=_RAFT, match=_RAFT),
+    _define_fields(raft.AppendRefused, term=_RAFT, previous_index=_RAFT, hint_index=_RAFT, hint_term=_RAFT),
+    _define_fields(raft.Heartbeat, term=_TERM, beat=_RAFT, commit=_RAFT, expected=_RAFT),
+    _define_fields(raft.HeartbeatReply, term=_RAFT, beat=_RAFT, expected=_RAFT, verified=_RAFT),
+    _define_fields(raft.StandNow, term=_TERM),
+    _define_fields(raft.ClaimLead, term=_TERM, last_index=_RAFT, last_term=_RAFT),
+    _define_fields(raft.ReadIndex, term=_TERM, number=_RAFT),
+    _define_fields(raft.ReadIndexReply, term=_TERM, number=_RAFT, index=_RAFT),
+    _define_fields(raft.LedgerWanted, term=_TERM, height=_RAFT),
     # PBFT: views and sequences.
-    _fields(pbft.PrePrepare, view=_PBFT, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE, batch=_BATCH),
-    _fields(pbft.Prepare, view=_PBFT, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE),
-    _fields(pbft.CommitVote, view=_PBFT, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE),
-    _fields(pbft.Checkpoint, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE),
+    _define_fields(pbft.PrePrepare, view=_PBFT, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE, batch=_BATCH),
+    _define_fields(pbft.Prepare, view=_PBFT, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE),
+    _define_fields(pbft.CommitVote, view=_PBFT, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE),
+    _define_fields(pbft.Checkpoint, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE),
     _STABLE,
     _VIEW_CHANGE,
-    _fields(
+    _define_fields(
         pbft.NewView,
         view=_LATER_VIEW,
-        view_changes=Many(_VIEW_CHANGE, 1, MOST_MEMBERS),
-        carried=Many(_CARRIED, 0, MOST_ITEMS),
+        view_changes=Many(_VIEW_CHANGE, 1, MAX_MEMBERS),
+        carried=Many(_CARRIED, 0, MAX_ITEMS),
         signature=_SIGNATURE,
     ),
-    _fields(
+    _define_fields(
         pbft.NewViewInBrief,
         view=_LATER_VIEW,
-        view_changes=Many(_DIGEST, 1, MOST_MEMBERS),
-        carried=Many(_CARRIED, 0, MOST_ITEMS),
+        view_changes=Many(_DIGEST, 1, MAX_MEMBERS),
+        carried=Many(_CARRIED, 0, MAX_ITEMS),
         signature=_SIGNATURE,
     ),
-    _fields(pbft.ViewChangesWanted, view=_LATER_VIEW, digests=Many(_DIGEST, 1, MOST_MEMBERS)),
-    _fields(pbft.ViewChangeGiven, view_change=_VIEW_CHANGE),
-    _fields(pbft.Status, view=_PBFT, active=_FLAG, low=_PBFT, executed=_PBFT, asks=_FLAG),
-    _fields(pbft.CatchUp, view=_PBFT, active=_FLAG, low=_PBFT, first=_SEQUENCE),
-    _fields(pbft.Decided, sequence=_SEQUENCE, batch=_BATCH, certificate=_COMMITTED),
-    _fields(pbft.BatchWanted, sequence=_SEQUENCE, digest=_DIGEST),
-    _fields(pbft.BatchGiven, sequence=_SEQUENCE, batch=_BATCH),
-    _fields(pbft.ReadRequest, number=_PBFT),
-    _fields(pbft.ReadReply, number=_PBFT, sequence=_PBFT),
+    _define_fields(pbft.ViewChangesWanted, view=_LATER_VIEW, digests=Many(_DIGEST, 1, MAX_MEMBERS)),
+    _define_fields(pbft.ViewChangeGiven, view_change=_VIEW_CHANGE),
+    _define_fields(pbft.Status, view=_PBFT, active=_FLAG, low=_PBFT, executed=_PBFT, asks=_FLAG),
+    _define_fields(pbft.CatchUp, view=_PBFT, active=_FLAG, low=_PBFT, first=_SEQUENCE),
+    _define_fields(pbft.Decided, sequence=_SEQUENCE, batch=_BATCH, certificate=_COMMITTED),
+    _define_fields(pbft.BatchWanted, sequence=_SEQUENCE, digest=_DIGEST),
+    _define_fields(pbft.BatchGiven, sequence=_SEQUENCE, batch=_BATCH),
+    _define_fields(pbft.ReadRequest, number=_PBFT),
+    _define_fields(pbft.ReadReply, number=_PBFT, sequence=_PBFT),
     # HotStuff: views, heights and nodes.
-    _fields(
+    _define_fields(
         hotstuff.Proposal,
         node=_NODE,
         justify=_QUORUM,
@@ -338,28 +338,28 @@ _MESSAGES: Final = (
         signature=_SIGNATURE,
         batch=_BATCH,
     ),
-    _fields(hotstuff.Vote, epoch=_HOTSTUFF, view=_ABOVE_ROOT, node=_DIGEST, signature=_SIGNATURE),
-    _fields(hotstuff.Timeout, epoch=_HOTSTUFF, view=_ABOVE_ROOT, high=_QUORUM, signature=_SIGNATURE),
-    _fields(hotstuff.Status, view=_HOTSTUFF, certified=_HOTSTUFF, committed=_HOTSTUFF, asks=_FLAG),
-    _fields(hotstuff.CatchUp, view=_HOTSTUFF, certified=_HOTSTUFF, first=_ABOVE_ROOT),
-    _fields(hotstuff.Decided, height=_ABOVE_ROOT, batch=_BATCH, proof=_COMMIT_PROOF),
+    _define_fields(hotstuff.Vote, epoch=_HOTSTUFF, view=_ABOVE_ROOT, node=_DIGEST, signature=_SIGNATURE),
+    _define_fields(hotstuff.Timeout, epoch=_HOTSTUFF, view=_ABOVE_ROOT, high=_QUORUM, signature=_SIGNATURE),
+    _define_fields(hotstuff.Status, view=_HOTSTUFF, certified=_HOTSTUFF, committed=_HOTSTUFF, asks=_FLAG),
+    _define_fields(hotstuff.CatchUp, view=_HOTSTUFF, certified=_HOTSTUFF, first=_ABOVE_ROOT),
+    _define_fields(hotstuff.Decided, height=_ABOVE_ROOT, batch=_BATCH, proof=_COMMIT_PROOF),
     _QUORUM,
     _TIMEOUTS,
     # Authority rotation: turns and heights.
-    _fields(authority.Signed, header=_HEADER, batch=_BATCH),
-    _fields(authority.GiveUp, epoch=_AUTHORITY, turn=_FIRST_TURN, held=_AUTHORITY, head=_DIGEST),
-    _fields(
+    _define_fields(authority.Signed, header=_HEADER, batch=_BATCH),
+    _define_fields(authority.GiveUp, epoch=_AUTHORITY, turn=_FIRST_TURN, held=_AUTHORITY, head=_DIGEST),
+    _define_fields(
         authority.Status, turn=_AUTHORITY, awaited=_FIRST_TURN, gave_up=_AUTHORITY, committed=_AUTHORITY, asks=_FLAG
     ),
-    _fields(authority.CatchUp, first=_FIRST_TURN),
-    _fields(authority.Decided, height=_FIRST_TURN, batch=_BATCH, proof=_BUILT),
+    _define_fields(authority.CatchUp, first=_FIRST_TURN),
+    _define_fields(authority.Decided, height=_FIRST_TURN, batch=_BATCH, proof=_BUILT),
     # A central hub: heights.
-    _fields(hub.Ordered, batch=_BATCH, seal=_SEAL),
-    _fields(hub.Held, height=_PBFT),
-    _fields(hub.Standing, height=_PBFT),
-    _fields(hub.Missed, first=_SEQUENCE),
+    _define_fields(hub.Ordered, batch=_BATCH, seal=_SEAL),
+    _define_fields(hub.Held, height=_PBFT),
+    _define_fields(hub.Standing, height=_PBFT),
+    _define_fields(hub.Missed, first=_SEQUENCE),
     # Tendermint: heights and rounds.
-    _fields(
+    _define_fields(
         tendermint.Proposal,
         height=_HEIGHT,
         round=_ROUND,
@@ -368,14 +368,14 @@ _MESSAGES: Final = (
         batch=_BATCH,
         shown=Many(_POLKA, 0, 1),
     ),
-    _fields(tendermint.Prevote, height=_HEIGHT, round=_ROUND, digest=_DIGEST, signature=_SIGNATURE),
-    _fields(tendermint.Precommit, height=_HEIGHT, round=_ROUND, digest=_DIGEST, signature=_SIGNATURE),
+    _define_fields(tendermint.Prevote, height=_HEIGHT, round=_ROUND, digest=_DIGEST, signature=_SIGNATURE),
+    _define_fields(tendermint.Precommit, height=_HEIGHT, round=_ROUND, digest=_DIGEST, signature=_SIGNATURE),
     _POLKA,
-    _fields(tendermint.Status, height=_HEIGHT, round=_ROUND, knows=_FLAG, asks=_FLAG),
-    _fields(tendermint.CatchUp, first=_HEIGHT),
-    _fields(tendermint.Decided, height=_HEIGHT, batch=_BATCH, certificate=_PRECOMMITTED),
-    _fields(tendermint.BodyWanted, height=_HEIGHT, digest=_DIGEST),
-    _fields(tendermint.BodyGiven, height=_HEIGHT, batch=_BATCH),
+    _define_fields(tendermint.Status, height=_HEIGHT, round=_ROUND, knows=_FLAG, asks=_FLAG),
+    _define_fields(tendermint.CatchUp, first=_HEIGHT),
+    _define_fields(tendermint.Decided, height=_HEIGHT, batch=_BATCH, certificate=_PRECOMMITTED),
+    _define_fields(tendermint.BodyWanted, height=_HEIGHT, digest=_DIGEST),
+    _define_fields(tendermint.BodyGiven, height=_HEIGHT, batch=_BATCH),
 )
 
 FIELDS: Final[Mapping[type[Struct], Fields]] = {fields.kind: fields for fields in _MESSAGES}

@@ -15,7 +15,7 @@ from typing import Final, NamedTuple
 
 from ipchain.encoding import digest, digest_of, encode
 from ipchain.identity.keys import SIGNATURE_BYTES
-from ipchain.node.wire.limits import MOST_FRAME_BYTES
+from ipchain.node.wire.limits import MAX_FRAME_BYTES
 from ipchain.office.footprint import FRAME_BYTES, FRAME_HEADER
 
 MAGIC: Final = b"ipch"
@@ -29,7 +29,7 @@ EVERYONE: Final = 0xFFFF
 _PAYLOAD_BYTES: Final = Layout(">I")
 HEADER_BYTES: Final = FRAME_HEADER.size
 LEAST_FRAME_BYTES: Final = FRAME_BYTES + 1
-MOST_PAYLOAD_BYTES: Final = MOST_FRAME_BYTES - FRAME_BYTES
+MOST_PAYLOAD_BYTES: Final = MAX_FRAME_BYTES - FRAME_BYTES
 
 
 class Header(NamedTuple):
@@ -73,28 +73,28 @@ def network_tag(network: str) -> bytes:
     return digest_of(("ipchain", "network tag", network))[:8]
 
 
-def statement(protocol: str, header: Header, packed: bytes, payload: bytes) -> bytes:
+def build_frame_statement(protocol: str, header: Header, packed: bytes, payload: bytes) -> bytes:
     """Build the bytes that the sender signs for `PURPOSE`; the signer puts product, purpose and network in front.
 
     `packed` are the header's own bytes. Epoch and kind stand in them already; they are named again so that the
     domain reads the same for every signature, whatever a later header looks like.
     """
-    return statement_over(protocol, header, packed, digest(payload))
+    return build_statement_from_digest(protocol, header, packed, digest(payload))
 
 
-def statement_over(protocol: str, header: Header, packed: bytes, payload_digest: bytes) -> bytes:
+def build_statement_from_digest(protocol: str, header: Header, packed: bytes, payload_digest: bytes) -> bytes:
     """Build the signed bytes from the payload's digest, where the payload itself is not available."""
     return encode((protocol, header.epoch, header.kind, packed, payload_digest))
 
 
-def frames_of(publish: bytes) -> Iterator[bytes]:
+def split_frames(publish: bytes) -> Iterator[bytes]:
     """Split a publish into frames.
 
     An invalid remainder is returned as the last piece, for the opener to reject. A publish above MOST_FRAME_BYTES is
     one piece.
     """
     start, end = 0, len(publish)
-    if end > MOST_FRAME_BYTES:
+    if end > MAX_FRAME_BYTES:
         yield publish
         return
     while end - start >= LEAST_FRAME_BYTES and publish.startswith(MAGIC, start):

@@ -12,9 +12,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Signer, Verifier, forged_one_by_one, signed_with
+from ipchain.identity.keys import Signer, Verifier, find_forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
-from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, KeysUsed
+from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, KeyRecordingVerifier
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import Height, OfficeId, Signature
 from ipchain.node.wire.members import Consortium, EpochMembers
@@ -74,7 +74,7 @@ class FrameVerifier:
             return False
         return self._first.verify(office, purpose, statement, signature) or any(
             tenure.from_height >= since
-            and signed_with(tenure.key, keys.history.network, office, purpose, statement, signature)
+            and is_signed_with_key(tenure.key, keys.history.network, office, purpose, statement, signature)
             for tenure in keys.history.tenures[office, KeyRole.CONSENSUS]
         )
 
@@ -82,7 +82,7 @@ class FrameVerifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of invalid signatures, checked one by one: every frame has one signature."""
-        return forged_one_by_one(self, purpose, statement, offices, signatures)
+        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "FrameVerifier":
         """Return this verifier: frames do not depend on a block's height."""
@@ -99,7 +99,7 @@ def with_past_keys(consortium: Consortium, keys: KeyRegistry, entered: bytes = b
 
     `entered` is a key that the office uses before its own ledger contains it.
     """
-    return _wrap_verifiers(consortium, lambda first: KeysUsed(first, keys, entered))
+    return _wrap_verifiers(consortium, lambda first: KeyRecordingVerifier(first, keys, entered))
 
 
 def _wrap_verifiers(consortium: Consortium, wrap: Callable[[Verifier], Verifier]) -> Consortium:
@@ -119,6 +119,6 @@ def _is_distrusted(keys: KeyRegistry, office: OfficeId, purpose: str, statement:
     return any(
         (tenure.revoked or index < last_break)
         and not tenure.holds_at(keys.height + 1)
-        and signed_with(tenure.key, keys.history.network, office, purpose, statement, signature)
+        and is_signed_with_key(tenure.key, keys.history.network, office, purpose, statement, signature)
         for index, tenure in enumerate(tenures)
     )

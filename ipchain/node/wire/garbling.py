@@ -27,7 +27,7 @@ from ipchain.office.equivocation_detector import Notes
 from ipchain.office.messages import Relay
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_setup import signers_and_verifier
+from ipchain.scenario_driver.office_setup import build_signers_and_verifier
 
 CARRIED_LIKE: Final[Mapping[type[Struct], type[Struct]]] = MappingProxyType(
     {Notes: Relay, Evidence: Relay, Aside: Relay}
@@ -39,7 +39,7 @@ class Garbling:
     """Corrupts messages in one simulated run, with a sealer and an opener for each office."""
 
     def __init__(self, scenario: Scenario) -> None:
-        signers, verifier = signers_and_verifier(replace(scenario, signature_sizes=None), "ideal")
+        signers, verifier = build_signers_and_verifier(replace(scenario, signature_sizes=None), "ideal")
         members = Membership(tuple(Member(office) for office in signers))
         consortium = Consortium(scenario.name, scenario.consensus.name, 0, {0: EpochMembers(members, verifier)})
         self._rng = RandomStream(scenario.seed, "noise")

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from ipchain.consensus.core import Message
 from ipchain.names import OfficeId
 from ipchain.node.wire.kinds import Traffic
-from ipchain.node.wire.limits import MOST_QUEUED, MOST_QUEUED_BYTES
+from ipchain.node.wire.limits import MAX_QUEUED, MAX_QUEUED_BYTES
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +111,7 @@ class _RoundRobin:
     @property
     def is_half_full(self) -> bool:
         return any(
-            2 * len(queue.envelopes) > MOST_QUEUED or 2 * queue.size_bytes > MOST_QUEUED_BYTES
+            2 * len(queue.envelopes) > MAX_QUEUED or 2 * queue.size_bytes > MAX_QUEUED_BYTES
             for queue in self._queues.values()
         )
 
@@ -142,7 +142,7 @@ class _Queue:
         return lost
 
     def _is_full_for(self, envelope: Envelope) -> bool:
-        return len(self.envelopes) >= MOST_QUEUED or self.size_bytes + envelope.size_bytes > MOST_QUEUED_BYTES
+        return len(self.envelopes) >= MAX_QUEUED or self.size_bytes + envelope.size_bytes > MAX_QUEUED_BYTES
 
     def take(self) -> Envelope:
         envelope = self.envelopes.popleft()

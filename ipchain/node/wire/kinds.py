@@ -35,7 +35,7 @@ from ipchain.node.wire.node_messages import (
     StartHints,
 )
 from ipchain.office.messages import Relay
-from ipchain.plugins.plugin import Plugin, catalogue
+from ipchain.plugins.plugin import Plugin, build_catalogue
 
 
 class Traffic(Enum):
@@ -152,24 +152,24 @@ def _list_plugin_kinds(plugin: Plugin) -> tuple[Kind, ...]:
     return (*(kind for kind in KINDS if kind.protocol == plugin.description.variant_of), *plugin_kinds)
 
 
-_PLUGIN_KINDS: Final[Mapping[str, tuple[Kind, ...]]] = catalogue(
+_PLUGIN_KINDS: Final[Mapping[str, tuple[Kind, ...]]] = build_catalogue(
     "protocol", dict.fromkeys(MODELS, ()), _list_plugin_kinds
 )
 
 
-def kinds_of(protocol: str) -> tuple[Kind, ...]:
+def list_message_kinds(protocol: str) -> tuple[Kind, ...]:
     """List the kinds of this protocol and the common ones."""
     return (*(kind for kind in KINDS if kind.protocol in {None, protocol}), *_PLUGIN_KINDS[protocol])
 
 
-def by_code(protocol: str) -> Mapping[int, Mapping[int, Kind]]:
+def index_kinds_by_code(protocol: str) -> Mapping[int, Mapping[int, Kind]]:
     """Index the kinds of a protocol by number, then by version."""
     table: dict[int, dict[int, Kind]] = {}
-    for kind in kinds_of(protocol):
+    for kind in list_message_kinds(protocol):
         table.setdefault(kind.code, {})[kind.version] = kind
     return table
 
 
-def newest(protocol: str) -> Mapping[type[Message], Kind]:
+def map_newest_kinds(protocol: str) -> Mapping[type[Message], Kind]:
     """Map each struct to the kind that it is sent as: its newest version."""
-    return {kind.message: kind for kind in sorted(kinds_of(protocol), key=lambda kind: kind.version)}
+    return {kind.message: kind for kind in sorted(list_message_kinds(protocol), key=lambda kind: kind.version)}

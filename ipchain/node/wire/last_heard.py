@@ -15,11 +15,11 @@ from msgspec import Struct
 from ipchain.encoding import digest
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import OfficeId
-from ipchain.node.wire.frame import HEADER_BYTES, PURPOSE, statement_over, unpack
+from ipchain.node.wire.frame import HEADER_BYTES, PURPOSE, build_statement_from_digest, unpack
 from ipchain.node.wire.members import Consortium
 
 DIGEST_BYTES: Final = 32
-SHOWN_BYTES: Final = HEADER_BYTES + DIGEST_BYTES + SIGNATURE_BYTES
+FRAME_PROOF_BYTES: Final = HEADER_BYTES + DIGEST_BYTES + SIGNATURE_BYTES
 
 
 class Recall(Struct, frozen=True, array_like=True, tag=241):
@@ -40,7 +40,7 @@ class SignedHeader(NamedTuple):
     records: int
 
 
-def counted(record_count: int) -> int:
+def encode_record_count(record_count: int) -> int:
     """Return the `records` field for a store of this size: one more, because 0 means that the sender is not voting.
 
     Such a frame depends on no record and must not replace one that does.
@@ -48,14 +48,14 @@ def counted(record_count: int) -> int:
     return record_count + 1
 
 
-def shown(frame: bytes) -> bytes:
+def build_frame_proof(frame: bytes) -> bytes:
     """Build the proof that this frame was signed."""
     return frame[:HEADER_BYTES] + digest(frame[HEADER_BYTES:-SIGNATURE_BYTES]) + frame[-SIGNATURE_BYTES:]
 
 
-def header_in(proof: bytes, consortium: Consortium, me: OfficeId) -> SignedHeader | None:
+def verify_frame_proof(proof: bytes, consortium: Consortium, me: OfficeId) -> SignedHeader | None:
     """Verify a proof and return its header; None unless `me` signed it in the current epoch."""
-    if len(proof) != SHOWN_BYTES:
+    if len(proof) != FRAME_PROOF_BYTES:
         return None
     packed = proof[:HEADER_BYTES]
     payload_digest = proof[HEADER_BYTES:-SIGNATURE_BYTES]
@@ -63,7 +63,7 @@ def header_in(proof: bytes, consortium: Consortium, me: OfficeId) -> SignedHeade
     header = unpack(packed)
     if header.epoch != consortium.epoch:
         return None
-    signed_bytes = statement_over(consortium.protocol, header, packed, payload_digest)
+    signed_bytes = build_statement_from_digest(consortium.protocol, header, packed, payload_digest)
     if not consortium.current.verifier.verify(me, PURPOSE, signed_bytes, signature):
         return None
     return SignedHeader(header.instance, header.records)

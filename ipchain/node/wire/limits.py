@@ -12,25 +12,25 @@ MIB: Final = 1024 * KIB
 
 # ---- one frame ----------------------------------------------------------------------------------
 
-MOST_FRAME_BYTES: Final = 256 * KIB
+MAX_FRAME_BYTES: Final = 256 * KIB
 """Header, payload and signature together. Also the limit for a publish that carries several frames."""
 
-MOST_STRING_BYTES: Final = 192 * KIB
+MAX_STRING_BYTES: Final = 192 * KIB
 """One text or one binary inside a payload."""
 
-MOST_DEPTH: Final = 16
+MAX_DEPTH: Final = 16
 """Arrays inside arrays; the outermost counts 1."""
 
-MOST_ITEMS: Final = 8_192
+MAX_ITEMS: Final = 8_192
 """Values in one payload, arrays included."""
 
-MOST_ENTRIES: Final = 2_000
+MAX_ENTRIES: Final = 2_000
 """Entries in one batch or relay, and log entries in one append. More would not fit MOST_ITEMS."""
 
-MOST_MEMBERS: Final = 1_024
+MAX_MEMBERS: Final = 1_024
 """Signers of one certificate."""
 
-MOST_VIEWS_AHEAD: Final = 64
+MAX_VIEWS_AHEAD: Final = 64
 """How far the view of a vote may be ahead of the receiver's."""
 
 # ---- one peer -----------------------------------------------------------------------------------
@@ -43,6 +43,6 @@ BAD_SIGNATURES_WITHIN_US: Final[Micros] = 10 * SECOND
 MUTE_US: Final[Micros] = 60 * SECOND
 """A peer with `BAD_SIGNATURES` invalid signatures in the interval above is ignored for this long."""
 
-MOST_QUEUED: Final = 1_024
-MOST_QUEUED_BYTES: Final = 8 * MIB
+MAX_QUEUED: Final = 1_024
+MAX_QUEUED_BYTES: Final = 8 * MIB
 """Opened messages that wait, for each peer and class of traffic."""

@@ -12,11 +12,11 @@ Not here: UTF-8 and the types of a message, which the decoder checks.
 
 from typing import Final
 
-from ipchain.node.wire.limits import MOST_DEPTH, MOST_ITEMS, MOST_STRING_BYTES
+from ipchain.node.wire.limits import MAX_DEPTH, MAX_ITEMS, MAX_STRING_BYTES
 from ipchain.node.wire.reasons import Reason
 
 
-def values_in(payload: bytes) -> int | Reason:
+def count_payload_values(payload: bytes) -> int | Reason:
     """Count the values in a payload, or return why it must not be decoded. It takes at most MOST_ITEMS steps.
 
     1 <= result <= MOST_ITEMS; arrays are values too.
@@ -41,7 +41,7 @@ def values_in(payload: bytes) -> int | Reason:
                 return Reason.NOT_MINIMAL
             position = argument_end
         if category == _STRING:
-            if argument > MOST_STRING_BYTES:
+            if argument > MAX_STRING_BYTES:
                 return Reason.STRING_LENGTH
             position += argument
         elif category == _ARRAY:
@@ -50,9 +50,9 @@ def values_in(payload: bytes) -> int | Reason:
             closing.append(pending)
             pending += argument
             items += argument
-            if len(closing) > MOST_DEPTH:
+            if len(closing) > MAX_DEPTH:
                 return Reason.DEPTH
-            if items > MOST_ITEMS:
+            if items > MAX_ITEMS:
                 return Reason.ITEMS
             if pending > end - position:
                 return Reason.TRUNCATED

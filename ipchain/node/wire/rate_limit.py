@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.errors import invariant
 from ipchain.names import SECOND, Micros
 from ipchain.node.wire.kinds import Traffic
-from ipchain.node.wire.limits import MIB, MOST_FRAME_BYTES
+from ipchain.node.wire.limits import MAX_FRAME_BYTES, MIB
 
 SIGNATURE_CHECK_US: Final[Micros] = 120
 BYTES_DIGESTED_PER_US: Final = 256
@@ -49,12 +49,12 @@ class Budgets:
     checking: Rate = Rate(SECOND * 40 // 100, SECOND * 40 // 100)
 
     def __post_init__(self) -> None:
-        invariant(self.sync.burst >= MOST_FRAME_BYTES, "wire.burst-admits-a-frame", burst=self.sync.burst)
-        max_cost_us = checking_us(MOST_FRAME_BYTES)
+        invariant(self.sync.burst >= MAX_FRAME_BYTES, "wire.burst-admits-a-frame", burst=self.sync.burst)
+        max_cost_us = estimate_checking_us(MAX_FRAME_BYTES)
         invariant(self.checking.burst >= max_cost_us, "wire.burst-admits-a-check", burst=self.checking.burst)
 
 
-def checking_us(size_bytes: int) -> Micros:
+def estimate_checking_us(size_bytes: int) -> Micros:
     """Estimate the cost of checking a frame of this size, up to and including its signature."""
     return SIGNATURE_CHECK_US + size_bytes // BYTES_DIGESTED_PER_US
 
@@ -76,7 +76,7 @@ class PeerBuckets:
         """Charge a frame to its traffic class and to the checking time. False, and no charge, if either is short."""
         bucket = self._of_class[traffic]
         tokens = size_bytes if traffic is Traffic.SYNC else 1
-        cost_us = checking_us(size_bytes)
+        cost_us = estimate_checking_us(size_bytes)
         if not (bucket.holds(tokens, now_us) and self._checking.holds(cost_us, now_us)):
             return False
         bucket.take(tokens)

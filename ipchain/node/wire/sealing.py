@@ -23,12 +23,12 @@ from ipchain.node.wire.frame import (
     PURPOSE,
     VERSION,
     Header,
+    build_frame_statement,
     network_tag,
     pack,
-    statement,
 )
-from ipchain.node.wire.kinds import Kind, newest
-from ipchain.node.wire.limits import MOST_ITEMS
+from ipchain.node.wire.kinds import Kind, map_newest_kinds
+from ipchain.node.wire.limits import MAX_ITEMS
 from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.reasons import Reason
 from ipchain.office.messages import Relay
@@ -69,7 +69,7 @@ class Sealer:
         office = self._signer.office
         invariant(office in consortium.current.membership, "wire.office-sits-in-its-consortium", me=office)
         self._consortium = consortium
-        self._kinds: Mapping[type[Struct], Kind] = newest(consortium.protocol)
+        self._kinds: Mapping[type[Struct], Kind] = map_newest_kinds(consortium.protocol)
         self._tag = network_tag(consortium.network)
 
     def seal(self, message: Message, to: OfficeId | None = None) -> bytes:
@@ -116,7 +116,7 @@ class Sealer:
 def seal(header: Header, payload: bytes, protocol: str, signer: Signer) -> bytes:
     """Build a frame from a header, a payload and a signature over both. It checks nothing."""
     packed = pack(header)
-    return packed + payload + signer.sign(PURPOSE, statement(protocol, header, packed, payload))
+    return packed + payload + signer.sign(PURPOSE, build_frame_statement(protocol, header, packed, payload))
 
 
 def _find_refusal(message: Message, payload: bytes) -> Reason | None:
@@ -124,9 +124,9 @@ def _find_refusal(message: Message, payload: bytes) -> Reason | None:
         return Reason.LENGTH
     if not is_in_range(message):
         return Reason.RANGE
-    if len(payload) <= MOST_ITEMS:
+    if len(payload) <= MAX_ITEMS:
         return None  # each value takes a byte at least, so there are few enough; the depth is that of the kind
-    values = prescan.values_in(payload)
+    values = prescan.count_payload_values(payload)
     return values if isinstance(values, Reason) else None
 
 

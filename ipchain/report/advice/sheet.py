@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from ipchain.experiment.advice.advice import Advice, Question, Result, Row
-from ipchain.experiment.advice.replays import CHOICE, name_of, path_of
+from ipchain.experiment.advice.replays import CHOICE_FILE, describe_candidate, format_replay_path
 from ipchain.names import HOUR
 from ipchain.report.advice import wording
 from ipchain.report.document import blocks
@@ -28,42 +28,42 @@ from ipchain.report.document.blocks import (
     Strong,
     Table,
 )
-from ipchain.report.document.markdown import as_markdown
-from ipchain.report.document.terminal import BLANK, labelled
+from ipchain.report.document.markdown import render_markdown
+from ipchain.report.document.terminal import BLANK, build_labelled_line
 from ipchain.report.folder import PAGE
-from ipchain.report.page.frame import PageSection, Top
-from ipchain.report.page.sheet import Sheet, sheet_figures, sheet_page
+from ipchain.report.page.frame import PageHeader, PageSection
+from ipchain.report.page.sheet import Sheet, export_sheet_figures, render_sheet_page
 from ipchain.report.page.words import Localizer
-from ipchain.scenario.needs.rules import OWN
-from ipchain.scenario.needs.table import NEEDS, Noticed, Voted, advice_sentence
+from ipchain.scenario.needs.rules import OWN_RULE
+from ipchain.scenario.needs.table import NEEDS, VotingNeed, WitnessNeed, advice_sentence
 from ipchain.scenario.needs.trials import MOTIONS
-from ipchain.sentences.catalogue import Language, or_english
+from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.sentence import Count, Sentence, format_fact
-from ipchain.sentences.translation import translated
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.translation import translate_text
+from ipchain.sentences.visible_text import encode_json_file
 
-ADVICE: Final = "data/advice.json"
+ADVICE_JSON: Final = "data/advice.json"
 _MAX_IDENTICAL_ROWS: Final = 5
 
 
-def advice_page(advice: Advice, language: Language | None = None) -> bytes:
+def render_advice_page(advice: Advice, language: Language | None = None) -> bytes:
     """Render the HTML page in UTF-8, by default in the language of the needs file."""
-    language = language or or_english(advice.language)
-    return sheet_page(_SheetBuilder(advice, language).build(), language, advice.language)
+    language = language or language_or_english(advice.language)
+    return render_sheet_page(_SheetBuilder(advice, language).build(), language, advice.language)
 
 
-def advice_files(advice: Advice, language: Language) -> Iterator[tuple[str, bytes]]:
+def render_advice_files(advice: Advice, language: Language) -> Iterator[tuple[str, bytes]]:
     """Yield (path, content) for the page, its figures and data, a summary, and the scenarios that it links to."""
     sheet = _SheetBuilder(advice, language).build()
-    yield PAGE, sheet_page(sheet, language, advice.language)
-    yield from ((f"data/{name}", figure) for name, figure in sheet_figures(sheet, language))
-    yield ADVICE, as_json(advice)
-    yield "summary.md", as_markdown(_render_summary(sheet, language)).encode()
+    yield PAGE, render_sheet_page(sheet, language, advice.language)
+    yield from ((f"data/{name}", figure) for name, figure in export_sheet_figures(sheet, language))
+    yield ADVICE_JSON, encode_json_file(advice)
+    yield "summary.md", render_markdown(_render_summary(sheet, language)).encode()
     yield from ((path, text.encode()) for path, text in advice.replays.items())
 
 
 def _render_summary(sheet: Sheet, language: Language) -> Iterator[Block]:
-    yield Heading(AuthorText(translated(sheet.top.question, language)), level=2)
+    yield Heading(AuthorText(translate_text(sheet.top.question, language)), level=2)
     yield Lines([*map(Strong, sheet.top.answer), *(text for _, text in sheet.top.lines)])
     for title, lines in sheet.notes:
         yield Heading(title)
@@ -79,13 +79,13 @@ class _SheetBuilder:
     def build(self) -> Sheet:
         advice = self._advice
         text = self._format
-        answer = text(wording.headline(advice))
+        answer = text(wording.describe_recommendation(advice))
         return Sheet(
-            top=Top(
+            top=PageHeader(
                 tab=answer,
                 question=advice.title or text(advice_sentence("question")),
                 answer=[answer],
-                lines=[(text(label), text(fact)) for label, fact in wording.facts(advice)],
+                lines=[(text(label), text(fact)) for label, fact in wording.list_key_facts(advice)],
                 is_alarm=not advice.fits,
             ),
             tables=[
@@ -93,14 +93,17 @@ class _SheetBuilder:
                 self._build_grid("decisions", advice.decisions, self._list_decision_notes()),
             ],
             notes=[
-                (text(advice_sentence("title-changes")), [text(change) for change in wording.changes(advice)]),
-                (text(advice_sentence("title-unknown")), [text(caveat) for caveat in wording.unknown(advice)]),
+                (
+                    text(advice_sentence("title-changes")),
+                    [text(change) for change in wording.describe_sensitivity(advice)],
+                ),
+                (text(advice_sentence("title-unknown")), [text(caveat) for caveat in wording.list_caveats(advice)]),
             ],
             folds=[
                 PageSection("costs", text(advice_sentence("title-costs")), list(self._build_costs()), is_open=True),
                 PageSection("exclusions", text(advice_sentence("title-exclusions")), list(self._build_exclusions())),
             ],
-            foot=text(wording.runs_made(advice)),
+            foot=text(wording.describe_run_count(advice)),
             sheet_head=advice.name,
         )
 
@@ -110,7 +113,9 @@ class _SheetBuilder:
         return Localizer(self._language).sentences(*capitalised)
 
     def _build_grid(self, name: str, question: Question, notes: Iterator[Sentence]) -> Grid:
-        head = [self._format(wording.tried(self._advice, result.need)) for result in question.rows[0].results]
+        head = [
+            self._format(wording.describe_tested_need(self._advice, result.need)) for result in question.rows[0].results
+        ]
         rows = [self._build_row(row, is_chosen=row.name == question.choice) for row in question.rows]
         return Grid(name, self._format(advice_sentence(f"title-{name}")), head, rows, self._format(*notes))
 
@@ -122,7 +127,7 @@ class _SheetBuilder:
             remarks.append(advice_sentence("adjusted"))
         remark = advice_sentence("list", items=tuple(remarks)).text(self._language) if remarks else ""
         results = [self._build_cell(row, result) for result in row.results]
-        return GridRow(self._format(name_of(row.name)), results, remark, is_chosen)
+        return GridRow(self._format(describe_candidate(row.name)), results, remark, is_chosen)
 
     def _build_cell(self, row: Row, result: Result) -> blocks.GridCell:
         bar = None
@@ -132,11 +137,13 @@ class _SheetBuilder:
             bar = Bar(result.value or 0, limit=result.bound)
 
         is_ok = None
-        if result.need in self._advice.needs and (result.value is not None or isinstance(NEEDS[result.need], Noticed)):
+        if result.need in self._advice.needs and (
+            result.value is not None or isinstance(NEEDS[result.need], WitnessNeed)
+        ):
             is_ok = not result.reason
 
-        text = wording.shown(result).text(self._language)
-        link = path_of(row.name, result.need) if result.replay else ""
+        text = wording.describe_need_result(result).text(self._language)
+        link = format_replay_path(row.name, result.need) if result.replay else ""
         return blocks.GridCell(text, is_ok, link, bar)
 
     def _list_register_notes(self) -> Iterator[Sentence]:
@@ -151,8 +158,8 @@ class _SheetBuilder:
         yield self._describe_leader()
         if any(row.remedies for row in rows):
             yield advice_sentence("note-adjusted")
-        yield from wording.settings(advice)
-        if names := wording.left_out(advice):
+        yield from wording.describe_chosen_settings(advice)
+        if names := wording.list_omitted_candidates(advice):
             yield advice_sentence("note-left-out", names=names)
 
     def _describe_leader(self) -> Sentence:
@@ -168,11 +175,11 @@ class _SheetBuilder:
             yield advice_sentence("note-adopted")
 
         needs = (NEEDS[name] for name in self._advice.needs)
-        if any(isinstance(need, Voted) and need.figure for need in needs):
+        if any(isinstance(need, VotingNeed) and need.figure for need in needs):
             yield advice_sentence("note-voted", count=MOTIONS)
 
         first_row = self._advice.decisions.rows[0]
-        if first_row.name == OWN:
+        if first_row.name == OWN_RULE:
             rule = tuple(f"{key} {value}" for key, value in first_row.rule.items())
             yield advice_sentence("note-own-rule", keys=rule)
 
@@ -195,10 +202,10 @@ class _SheetBuilder:
             traffic = costs["traffic"]
             processor_time = costs["processor_time"]
             amounts = (
-                wording.rounded(storage.total, "bytes"),
-                wording.rounded(traffic.total, "bytes"),
-                wording.rounded(traffic.idle / (traffic.total or 1), "share"),
-                advice_sentence("hours", count=wording.rounded(processor_time.total / HOUR, "count")),
+                wording.round_amount(storage.total, "bytes"),
+                wording.round_amount(traffic.total, "bytes"),
+                wording.round_amount(traffic.idle / (traffic.total or 1), "share"),
+                advice_sentence("hours", count=wording.round_amount(processor_time.total / HOUR, "count")),
             )
             is_joining = office in advice.offices("joining")
             name = advice_sentence("joins", office=office).text(language) if is_joining else office
@@ -214,8 +221,8 @@ class _SheetBuilder:
         body = list(self._merge_identical_rows(rows.values()))
         yield Table(head, body, "costs", self._format(advice_sentence("title-costs")))
         yield Paragraph(self._format(advice_sentence("note-costs"), self._describe_leader()), "note")
-        if CHOICE in advice.replays:
-            yield Paragraph(Link(self._format(advice_sentence("choice-file", file=CHOICE)), CHOICE), "note")
+        if CHOICE_FILE in advice.replays:
+            yield Paragraph(Link(self._format(advice_sentence("choice-file", file=CHOICE_FILE)), CHOICE_FILE), "note")
 
     def _merge_identical_rows(self, rows: Iterable[list[str]]) -> Iterator[list[str]]:
         """Collapse the rows of offices with identical values into one, if there are many of them."""
@@ -236,10 +243,10 @@ class _SheetBuilder:
         text = self._format
         rows: list[list[Content]] = [
             [
-                text(name_of(row.name)),
-                text(wording.tried(self._advice, result.need)),
-                wording.shown(result).text(self._language),
-                Link(result.replay, path_of(row.name, result.need)),
+                text(describe_candidate(row.name)),
+                text(wording.describe_tested_need(self._advice, result.need)),
+                wording.describe_need_result(result).text(self._language),
+                Link(result.replay, format_replay_path(row.name, result.need)),
             ]
             for row in (*advice.register.rows, *advice.decisions.rows)
             for result in row.results
@@ -251,11 +258,11 @@ class _SheetBuilder:
             yield Table(head, rows, "exclusions", text(advice_sentence("title-exclusions")), ("", "", "one"))
 
 
-def advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
+def render_advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
     """Yield the terminal output that follows the headline."""
-    for fact_label, fact in wording.facts(advice):
+    for fact_label, fact in wording.list_key_facts(advice):
         yield Paragraph(f"  {advice_sentence('labelled', label=fact_label, text=fact).text(language)}")
-    yield from (Paragraph(f"  {setting.text(language)}") for setting in wording.settings(advice))
+    yield from (Paragraph(f"  {setting.text(language)}") for setting in wording.describe_chosen_settings(advice))
 
     for title, question in (("title-register", advice.register), ("title-decisions", advice.decisions)):
         yield BLANK
@@ -268,26 +275,35 @@ def advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
             else:
                 verdict = "out"
             label = f"    {advice_sentence(verdict).text(language):<8}"
-            yield labelled(label, "good" if row.fits else "bad", _describe_candidate(advice, row).text(language))
+            yield build_labelled_line(
+                label, "good" if row.fits else "bad", _describe_candidate(advice, row).text(language)
+            )
 
-    for title, lines in (("title-changes", wording.changes(advice)), ("title-unknown", wording.unknown(advice))):
+    for title, lines in (
+        ("title-changes", wording.describe_sensitivity(advice)),
+        ("title-unknown", wording.list_caveats(advice)),
+    ):
         yield BLANK
         yield Paragraph(f"  {advice_sentence(title).text(language)}", "strong")
         yield from (Paragraph(f"    {line.text(language)}") for line in lines)
 
     yield BLANK
-    footer = f"  {wording.runs_made(advice).text(language)} {advice_sentence('simulated').text(language)}"
+    footer = f"  {wording.describe_run_count(advice).text(language)} {advice_sentence('simulated').text(language)}"
     yield Paragraph(footer, "faint")
 
 
 def _describe_candidate(advice: Advice, row: Row) -> Sentence:
     """Name a candidate with the needs that it misses or, if it fits, with the share of motions that it adopts."""
     missed = tuple(
-        advice_sentence("missed", need=wording.tried(advice, result.need), finding=wording.shown(result))
+        advice_sentence(
+            "missed",
+            need=wording.describe_tested_need(advice, result.need),
+            finding=wording.describe_need_result(result),
+        )
         for result in row.results
         if result.reason
     )
-    name = name_of(row.name)
+    name = describe_candidate(row.name)
     if missed:
         line = advice_sentence("labelled", label=name, text=advice_sentence("clauses", items=missed))
     else:
@@ -295,5 +311,5 @@ def _describe_candidate(advice: Advice, row: Row) -> Sentence:
 
     adopted = next((result for result in row.results if result.need == "adopted"), None)
     if adopted and row.fits:
-        return advice_sentence("adopts", row=line, share=wording.shown(adopted))
+        return advice_sentence("adopts", row=line, share=wording.describe_need_result(adopted))
     return line

@@ -5,19 +5,19 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.experiment.advice.advice import Advice, Close, Result
-from ipchain.experiment.advice.replays import name_of
-from ipchain.scenario.needs.model import MOST_VALIDATORS, PREFERRED
-from ipchain.scenario.needs.rules import spelled_out
-from ipchain.scenario.needs.table import NEEDS, Counted, Noticed, Tried, Voted, advice_sentence
+from ipchain.experiment.advice.replays import describe_candidate
+from ipchain.scenario.needs.model import MAX_VALIDATORS, MODELS_BY_PREFERENCE
+from ipchain.scenario.needs.rules import parse_rule_name
+from ipchain.scenario.needs.table import NEEDS, NeedTrial, PowerNeed, VotingNeed, WitnessNeed, advice_sentence
 from ipchain.scenario.needs.trials import LONGEST_WAIT_US
-from ipchain.sentences.amounts import Amount, Unit, number
+from ipchain.sentences.amounts import Amount, Unit, format_truncated_number
 from ipchain.sentences.sentence import Count, Sentence
 
 _MAX_FACTS: Final = 3
 _PROTOCOLS_WITH_PLATFORMS: Final = ("raft", "authority", "pbft", "tendermint")
 
 
-def headline(advice: Advice) -> Sentence:
+def describe_recommendation(advice: Advice) -> Sentence:
     """Return the headline: the recommendation or, if no candidate fits, the needs that conflict."""
     if not advice.fits:
         return _describe_conflicts(advice)
@@ -30,40 +30,40 @@ def headline(advice: Advice) -> Sentence:
         key = "keep-ledger"
     else:
         key = "keep-linked"
-    keep = advice_sentence(key, model=name_of(model))
+    keep = advice_sentence(key, model=describe_candidate(model))
     if advice.validators and model != "hub":
         keep = advice_sentence("keep-validators", keep=keep, count=len(advice.validators))
     if register != advice.register.choice:
         keep = advice_sentence("keep-witness", keep=keep)
 
     rule = advice.decisions.choice
-    decide = name_of(rule) if spelled_out(rule) else advice_sentence(f"decide-{rule}")
+    decide = describe_candidate(rule) if parse_rule_name(rule) else advice_sentence(f"decide-{rule}")
     return advice_sentence("choose", keep=keep, decide=decide)
 
 
 def _describe_conflicts(advice: Advice) -> Sentence:
     clauses = []
     for question in (advice.register, advice.decisions):
-        needs = tuple(asked(advice, need) for need in question.conflict)
+        needs = tuple(describe_need(advice, need) for need in question.conflict)
         if needs:
             clauses.append(advice_sentence("conflict" if len(needs) > 1 else "unmet", needs=needs))
     return advice_sentence("nothing-fits", conflicts=tuple(clauses))
 
 
-def asked(advice: Advice, need: str) -> Sentence:
+def describe_need(advice: Advice, need: str) -> Sentence:
     """Describe a need as the needs file states it, or name its metric if the file does not state it."""
     return NEEDS[need].said(advice.needs[need]) if need in advice.needs else advice_sentence(f"figure-{need}")
 
 
-def tried(advice: Advice, need: str) -> Sentence:
+def describe_tested_need(advice: Advice, need: str) -> Sentence:
     """Describe a need together with the need that makes it stricter, if the file has one."""
     stricter_need = next((name for name in advice.needs if NEEDS[name].sharpens == need), None)
     if stricter_need:
-        return advice_sentence("sharpened", need=asked(advice, need), also=asked(advice, stricter_need))
-    return asked(advice, need)
+        return advice_sentence("sharpened", need=describe_need(advice, need), also=describe_need(advice, stricter_need))
+    return describe_need(advice, need)
 
 
-def facts(advice: Advice) -> list[tuple[Sentence, Sentence]]:
+def list_key_facts(advice: Advice) -> list[tuple[Sentence, Sentence]]:
     """List the most important facts that accompany the headline, as (label, text)."""
     register = advice.register
     lines = []
@@ -72,28 +72,30 @@ def facts(advice: Advice) -> list[tuple[Sentence, Sentence]]:
         text = advice_sentence("close", figures=tuple(map(_describe_close_call, close_calls)))
         lines.append((advice_sentence("label-close"), text))
 
-    omitted = () if register.choice else left_out(advice)
+    omitted = () if register.choice else list_omitted_candidates(advice)
     if omitted:
         lines.append((advice_sentence("label-left-out"), advice_sentence("note-left-out", names=omitted)))
 
     partial_choice = register.choice or advice.decisions.choice
     if not advice.fits and partial_choice:
         key = "register-fits" if register.choice else "decisions-fit"
-        lines.append((advice_sentence("label-rest"), advice_sentence(key, name=name_of(partial_choice))))
+        lines.append((advice_sentence("label-rest"), advice_sentence(key, name=describe_candidate(partial_choice))))
 
     chosen = register.chosen
     if chosen and chosen.remedies:
         remedies = tuple(advice_sentence(f"remedy-{remedy}") for remedy in chosen.remedies)
-        text = advice_sentence("only-if", name=name_of(chosen.name), remedies=remedies)
+        text = advice_sentence("only-if", name=describe_candidate(chosen.name), remedies=remedies)
         lines.append((advice_sentence("label-only-if"), text))
 
     central_database = register.rows[0]
-    if missed := tuple(tried(advice, result.need) for result in central_database.results if result.reason):
+    if missed := tuple(
+        describe_tested_need(advice, result.need) for result in central_database.results if result.reason
+    ):
         key = "central-misplaced" if _is_central_office_cut_off(advice) else "central-fails"
         text = advice_sentence(key, needs=missed, largest=advice.central or advice.largest)
         lines.append((advice_sentence("label-central"), text))
 
-    if alternatives := tuple(name_of(row.name) for row in register.rows if row.fits and row is not chosen):
+    if alternatives := tuple(describe_candidate(row.name) for row in register.rows if row.fits and row is not chosen):
         key = "also-fits-central" if register.choice in {"hub", "hub-witness"} else "also-fits"
         lines.append((advice_sentence("label-also"), advice_sentence(key, names=alternatives)))
 
@@ -104,10 +106,12 @@ def _describe_platforms(model: str) -> Iterator[tuple[Sentence, Sentence]]:
     if model in _PROTOCOLS_WITH_PLATFORMS:
         yield (
             advice_sentence("label-platforms"),
-            advice_sentence("platforms", name=name_of(model), platforms=advice_sentence(f"platforms-{model}")),
+            advice_sentence(
+                "platforms", name=describe_candidate(model), platforms=advice_sentence(f"platforms-{model}")
+            ),
         )
     elif model:
-        yield advice_sentence("label-platforms"), advice_sentence("no-platform", name=name_of(model))
+        yield advice_sentence("label-platforms"), advice_sentence("no-platform", name=describe_candidate(model))
 
 
 def _is_central_office_cut_off(advice: Advice) -> bool:
@@ -122,20 +126,20 @@ def _describe_close_call(close: Close) -> Sentence:
     bound = Amount(Fraction(result.bound or 0).limit_denominator(), _get_unit(result.need))
     return advice_sentence(
         "close-figure",
-        name=name_of(close.name),
+        name=describe_candidate(close.name),
         figure=advice_sentence(f"figure-{result.need}"),
-        value=shown(result),
+        value=describe_need_result(result),
         bound=bound,
     )
 
 
-def changes(advice: Advice) -> Iterator[Sentence]:
+def describe_sensitivity(advice: Advice) -> Iterator[Sentence]:
     """Describe which changes to the needs would lead to another choice, or to none."""
     unmeetable_needs = []
     for change in (*advice.register.changes, *advice.decisions.changes):
         need = NEEDS[change.need].said(change.value)
         if change.choice:
-            yield advice_sentence("change", need=need, name=name_of(change.choice))
+            yield advice_sentence("change", need=need, name=describe_candidate(change.choice))
         else:
             unmeetable_needs.append(need)
     if unmeetable_needs:
@@ -146,25 +150,27 @@ def changes(advice: Advice) -> Iterator[Sentence]:
         yield advice_sentence("changes-range")
 
 
-def unknown(advice: Advice) -> Iterator[Sentence]:
+def list_caveats(advice: Advice) -> Iterator[Sentence]:
     """List the assumptions of the advice, and what the simulation cannot tell."""
     yield advice_sentence("unknown-inputs")
     yield advice_sentence("unknown-faults" if "dishonest" in advice.needs else "unknown-how-often")
     yield advice_sentence("unknown-money")
-    yield advice_sentence("unknown-size", size=f"{number(Fraction(advice.entry_bytes, 1000))} KB")
-    if advice.bandwidth_bps and any(isinstance(NEEDS[name], Tried) for name in advice.needs):
-        yield advice_sentence("unknown-lines", speed=f"{number(Fraction(advice.bandwidth_bps, 10**6))} Mbit/s")
+    yield advice_sentence("unknown-size", size=f"{format_truncated_number(Fraction(advice.entry_bytes, 1000))} KB")
+    if advice.bandwidth_bps and any(isinstance(NEEDS[name], NeedTrial) for name in advice.needs):
+        yield advice_sentence(
+            "unknown-lines", speed=f"{format_truncated_number(Fraction(advice.bandwidth_bps, 10**6))} Mbit/s"
+        )
 
     interval_us = advice.needs.get("rewrite_noticed")
     if isinstance(interval_us, int):
         yield advice_sentence("unknown-witness", every=Amount(Fraction(interval_us), "time"))
-    if len(advice.filings) > MOST_VALIDATORS:
+    if len(advice.filings) > MAX_VALIDATORS:
         yield advice_sentence("unknown-sample")
 
     rule = advice.decisions.chosen
     if rule and rule.fewest_to_decide:
         yield advice_sentence("unknown-turnout", count=rule.fewest_to_decide)
-    if any(isinstance(NEEDS[name], Voted) for name in advice.needs):
+    if any(isinstance(NEEDS[name], VotingNeed) for name in advice.needs):
         voters = {
             key: Amount(Fraction(value).limit_denominator(), "time" if key.endswith("_us") else "share")
             for key, value in advice.voters.items()
@@ -175,14 +181,14 @@ def unknown(advice: Advice) -> Iterator[Sentence]:
 
     allowed_us = advice.needs.get("wait_in_trouble")
     needs = {name: NEEDS[name] for name in advice.needs}
-    has_fault_trials = any(isinstance(need, Tried) and need.allowed != name for name, need in needs.items())
+    has_fault_trials = any(isinstance(need, NeedTrial) and need.allowed != name for name, need in needs.items())
     if allowed_us and not has_fault_trials:
         yield advice_sentence("unknown-no-trouble")
     elif isinstance(allowed_us, int) and allowed_us > LONGEST_WAIT_US:
         yield advice_sentence("unknown-long-waits", longest=LONGEST_WAIT_US)
 
 
-def settings(advice: Advice) -> Iterator[Sentence]:
+def describe_chosen_settings(advice: Advice) -> Iterator[Sentence]:
     """Describe the chosen candidate's validators, and its timers if they differ from the defaults."""
     if advice.validators and advice.register.choice.partition("-")[0] not in {"", "hub"}:
         yield advice_sentence("note-validators", offices=advice.validators)
@@ -193,30 +199,30 @@ def settings(advice: Advice) -> Iterator[Sentence]:
         yield advice_sentence("note-settings", settings=timers)
 
 
-def left_out(advice: Advice) -> tuple[Sentence, ...]:
+def list_omitted_candidates(advice: Advice) -> tuple[Sentence, ...]:
     """Name the candidates that were not tried because they need more offices than there are."""
     names = [row.name.removesuffix("-witness") for row in advice.register.rows]
     suffixes = ("", "-linked") if "hub-linked" in names else ("",)
-    candidates = (model + suffix for suffix in suffixes for model in PREFERRED)
-    return tuple(name_of(candidate) for candidate in candidates if candidate not in names)
+    candidates = (model + suffix for suffix in suffixes for model in MODELS_BY_PREFERENCE)
+    return tuple(describe_candidate(candidate) for candidate in candidates if candidate not in names)
 
 
-def shown(result: Result) -> Sentence:
+def describe_need_result(result: Result) -> Sentence:
     """Describe a candidate's result for one need, in a word or as an amount."""
     if result.reason not in {"", "misses"}:
         return advice_sentence(f"reason-{result.reason}")
-    if isinstance(NEEDS.get(result.need), Noticed):
+    if isinstance(NEEDS.get(result.need), WitnessNeed):
         return advice_sentence("noticed")
     if result.value is None:
-        return advice_sentence("reason-not-known" if isinstance(NEEDS[result.need], Counted) else "does-not-apply")
+        return advice_sentence("reason-not-known" if isinstance(NEEDS[result.need], PowerNeed) else "does-not-apply")
 
     unit = _get_unit(result.need)
     if unit == "count":
         return advice_sentence("it-takes" if result.value != 1 else "one-blocks", count=result.value)
-    return advice_sentence("amount", value=rounded(result.value, unit, result.bound))
+    return advice_sentence("amount", value=round_amount(result.value, unit, result.bound))
 
 
-def rounded(value: float, unit: Unit, bound: float | None = None) -> Amount:
+def round_amount(value: float, unit: Unit, bound: float | None = None) -> Amount:
     """Round to two significant digits, or to as many more as keep the value on its side of the bound."""
     side = 0 if bound is None else (value > bound) - (value < bound)
     for decimals in range(1, 6):
@@ -229,15 +235,15 @@ def rounded(value: float, unit: Unit, bound: float | None = None) -> Amount:
 def _get_unit(need: str) -> Unit:
     """Return the unit of the metric that is measured for a need."""
     definition = NEEDS.get(need)
-    if isinstance(definition, Counted | Voted):
+    if isinstance(definition, PowerNeed | VotingNeed):
         return definition.unit
-    return "time" if isinstance(definition, Tried) else "bytes"
+    return "time" if isinstance(definition, NeedTrial) else "bytes"
 
 
-def runs_made(advice: Advice) -> Sentence:
+def describe_run_count(advice: Advice) -> Sentence:
     """Say how many runs the advice is based on."""
     chosen = advice.register.chosen
     is_timed = chosen and any(
-        isinstance(NEEDS[result.need], Tried) and result.value is not None for result in chosen.results
+        isinstance(NEEDS[result.need], NeedTrial) and result.value is not None for result in chosen.results
     )
     return advice_sentence("foot" if is_timed else "foot-one-seed", runs=Count(advice.runs), seed=advice.seed)

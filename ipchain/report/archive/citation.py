@@ -40,7 +40,7 @@ class Citation:
     @property
     def builds(self) -> tuple[str, ...]:
         """The builds of ipchain that made the runs."""
-        return tuple(dict.fromkeys(map(build_of, self.runs.values())))
+        return tuple(dict.fromkeys(map(describe_build, self.runs.values())))
 
     @property
     def note(self) -> str:
@@ -48,12 +48,12 @@ class Citation:
         return f"Made with {'; '.join(self.builds)}. Simulated, no legal effect"
 
 
-def build_of(run: Provenance) -> str:
+def describe_build(run: Provenance) -> str:
     """Name the version, commit and digest of the code that made a run."""
     return f"ipchain {run.ipchain}, commit {run.commit or 'unknown'}, code {run.code_sha256[:12]}"
 
 
-def bibtex(citation: Citation) -> str:
+def format_bibtex(citation: Citation) -> str:
     """Format one BibTeX entry. Its key is derived from a hash, so two archives can share a bibliography."""
     newest = max(citation.runs.values(), key=lambda run: run.began_at)
     authors = (f"{{{_escape_tex(name)}}}" if _is_institution(name) else _escape_tex(name) for name in citation.authors)
@@ -69,7 +69,7 @@ def bibtex(citation: Citation) -> str:
     return f"@misc{{ipchain-{key},\n{body}}}\n"
 
 
-def cff(citation: Citation) -> str:
+def format_cff(citation: Citation) -> str:
     """Format `CITATION.cff`, which describes the archive as a data set that refers to the software."""
     lines = [
         "cff-version: 1.2.0",
@@ -88,7 +88,7 @@ def cff(citation: Citation) -> str:
     return "\n".join(lines) + "\n"
 
 
-def readme(citation: Citation) -> str:
+def format_readme(citation: Citation) -> str:
     """Explain how to read and reproduce the runs. User-supplied text goes in a code block, so it cannot be markup."""
     facts = [citation.title, *citation.authors, "", *citation.builds, ""]
     facts += [f"{name}  {run.trace_sha256 or 'live run, no trace hash'}" for name, run in citation.runs.items()]
@@ -108,7 +108,7 @@ def readme(citation: Citation) -> str:
     return "\n".join(lines) + "\n"
 
 
-def requirements(citation: Citation) -> str:
+def format_requirements(citation: Citation) -> str:
     """List the library versions of the newest run, for `pip install -r`."""
     newest = max(citation.runs.values(), key=lambda run: run.began_at)
     pins = (f"{name}=={version}" for name, version in newest.dependencies.items())

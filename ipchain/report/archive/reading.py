@@ -15,7 +15,7 @@ import msgspec
 from ipchain.errors import UsageError
 from ipchain.problems import truncate
 from ipchain.report.archive.manifest import FORMAT, MANIFEST, MOST_BYTES, MOST_FILES, RUNS, Manifest, is_plain_path
-from ipchain.report.folder import PROVENANCE, on_this_computer
+from ipchain.report.folder import PROVENANCE, translate_os_errors
 from ipchain.report.result_folder import DamagedRun
 
 _MAX_MANIFEST_BYTES: Final = 64 << 20
@@ -102,7 +102,7 @@ class _Reader:
         if path.exists() or any(folder.is_file() for folder in path.parents):
             raise self._build_error(f"two of its files have the place of {member.filename}")
         digest = hashlib.sha256()
-        with self._archive.open(member) as packed, on_this_computer(path, "another temporary folder with TMPDIR"):
+        with self._archive.open(member) as packed, translate_os_errors(path, "another temporary folder with TMPDIR"):
             path.parent.mkdir(parents=True, exist_ok=True)
             with path.open("xb") as file:
                 while chunk := packed.read(_CHUNK_BYTES):

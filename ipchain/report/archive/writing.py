@@ -15,16 +15,16 @@ from msgspec import json
 
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.experiment.plan import is_stored_run
-from ipchain.report.archive.citation import Citation, bibtex, cff, readme, requirements
+from ipchain.report.archive.citation import Citation, format_bibtex, format_cff, format_readme, format_requirements
 from ipchain.report.archive.manifest import FORMAT, MANIFEST, RUNS, Manifest, is_plain_path
-from ipchain.report.folder import PROVENANCE, on_this_computer
+from ipchain.report.folder import PROVENANCE, translate_os_errors
 from ipchain.report.provenance import Provenance
-from ipchain.report.result_folder import DamagedRun, ResultFolder, pieces
+from ipchain.report.result_folder import DamagedRun, ResultFolder, read_chunks
 from ipchain.report.run_folder import read_scenario
 from ipchain.scenario.files import names_a_folder
 
 
-def run_folders(paths: Sequence[Path]) -> dict[str, Path]:
+def find_run_folders(paths: Sequence[Path]) -> dict[str, Path]:
     """Find the runs in or directly below these folders, by their names in an archive.
 
     Raises UsageError and NothingToRun.
@@ -56,7 +56,7 @@ def _is_finished_run(folder: Path) -> bool:
     return is_stored_run(folder) and not folder.name.startswith(".")
 
 
-def citation_of(folders: Mapping[str, Path], title: str = "", authors: Sequence[str] = ()) -> Citation:
+def build_citation(folders: Mapping[str, Path], title: str = "", authors: Sequence[str] = ()) -> Citation:
     """Build the citation, by default with the scenarios' titles and authors. Raises UsageError for a damaged folder."""
     runs = {name: ResultFolder(folder).provenance(Provenance) for name, folder in folders.items()}
     scenarios = [read_scenario(folder, name) for name, folder in folders.items()]
@@ -69,9 +69,14 @@ def citation_of(folders: Mapping[str, Path], title: str = "", authors: Sequence[
 
 def write_archive(path: Path, folders: Mapping[str, Path], citation: Citation) -> None:
     """Write the archive atomically. Raises DamagedRun and ComputerError."""
-    formatters = {"README.md": readme, "CITATION.bib": bibtex, "CITATION.cff": cff, "requirements.txt": requirements}
+    formatters = {
+        "README.md": format_readme,
+        "CITATION.bib": format_bibtex,
+        "CITATION.cff": format_cff,
+        "requirements.txt": format_requirements,
+    }
     temporary_path = path.with_name(f".{path.name}.{os.getpid()}.partial")
-    with on_this_computer(path, "another file with --out FILE"):
+    with translate_os_errors(path, "another file with --out FILE"):
         path.parent.mkdir(parents=True, exist_ok=True)
         try:
             with zipfile.ZipFile(temporary_path, "w") as archive:
@@ -97,7 +102,7 @@ def _add_run(archive: zipfile.ZipFile, prefix: str, folder: Path, expected_hashe
         if not (is_plain_path(member_name) and path.is_file() and path.resolve().is_relative_to(folder)):
             raise DamagedRun(f"{folder} has no file {file} of its own; make the run again")
 
-        digest = _add_file(archive, member_name, pieces(path), path.stat().st_size)
+        digest = _add_file(archive, member_name, read_chunks(path), path.stat().st_size)
         if digest != expected_hashes.get(file, digest):
             raise DamagedRun(f"{path} is not the file that the run wrote; 'ipchain run {folder}' writes it again")
         hashes[member_name] = digest

@@ -10,24 +10,25 @@ from markupsafe import Markup
 from msgspec import Struct
 
 from ipchain.names import MILLISECOND, SECOND, Micros
+from ipchain.report.charts.formatting import format_duration_tick
 from ipchain.report.charts.plot import (
-    AXIS,
-    LEFT,
-    LINE,
-    RIGHT,
-    TITLE,
+    AXIS_HEIGHT,
+    LEFT_MARGIN,
+    LINE_HEIGHT,
+    RIGHT_MARGIN,
+    TITLE_HEIGHT,
     WIDTH,
     Panel,
-    axis_below,
-    axis_left,
-    legend,
-    line_sample,
+    draw_legend,
+    draw_x_axis,
+    draw_y_axis,
+    make_line_swatch,
 )
-from ipchain.report.charts.scale import Linear, Log, LogRange, log_range, span
-from ipchain.report.charts.svg import XY, element, group, line, steps, text, width_of
+from ipchain.report.charts.scale import LinearScale, LogRange, LogScale, choose_log_range
+from ipchain.report.charts.svg import XY, build_step_path, element, estimate_text_width, group, line, text
 from ipchain.report.page.words import Localizer
 
-SHARES: Final = ((0, "0"), (0.25, "25"), (0.5, "50"), (0.75, "75"), (1, "100"))
+PERCENT_TICKS: Final = ((0, "0"), (0.25, "25"), (0.5, "50"), (0.75, "75"), (1, "100"))
 
 
 class Curve(Struct, frozen=True):
@@ -39,52 +40,54 @@ class Curve(Struct, frozen=True):
     samples: int
 
 
-def curves(
+def draw_ecdf(
     distributions: Sequence[Curve], marks: Sequence[tuple[str, Micros]], axis_title: str, words: Localizer
 ) -> tuple[tuple[int, float], Markup]:
     """Draw the curves, with labelled vertical lines at the `marks`. Return the drawing's size and its content."""
-    axis = axis_of(distributions)
-    x_scale = Log(axis.low, axis.high, LEFT, WIDTH - RIGHT)
+    axis = find_time_range(distributions)
+    x_scale = LogScale(axis.low, axis.high, LEFT_MARGIN, WIDTH - RIGHT_MARGIN)
     mark_labels = _place_mark_labels(marks, x_scale)
     last_row = max((row for *_, row in mark_labels), default=0)
-    top = max(LINE * (1 + last_row) + (LINE if mark_labels else 0) + 6, TITLE)
-    panel = Panel(LEFT, WIDTH - RIGHT, top, top + 200)
-    y_scale = Linear(0, 1, panel.bottom, panel.top)
+    top = max(LINE_HEIGHT * (1 + last_row) + (LINE_HEIGHT if mark_labels else 0) + 6, TITLE_HEIGHT)
+    panel = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, top, top + 200)
+    y_scale = LinearScale(0, 1, panel.bottom, panel.top)
 
     parts = [
-        text(0, LINE / 2, words.say("charts.share_of_requests"), "quiet"),
-        axis_below(panel, x_scale, [(value, span(value)) for value in axis.ticks], axis_title),
-        axis_left(panel, y_scale, SHARES),
+        text(0, LINE_HEIGHT / 2, words.say("charts.share_of_requests"), "quiet"),
+        draw_x_axis(panel, x_scale, [(value, format_duration_tick(value)) for value in axis.ticks], axis_title),
+        draw_y_axis(panel, y_scale, PERCENT_TICKS),
     ]
     for label, x, label_left, row in mark_labels:
-        y = LINE * (row + 1) + LINE / 2
-        parts.append(line(x, y + LINE / 2, x, panel.bottom, "mark-line"))
+        y = LINE_HEIGHT * (row + 1) + LINE_HEIGHT / 2
+        parts.append(line(x, y + LINE_HEIGHT / 2, x, panel.bottom, "mark-line"))
         parts.append(text(label_left, y, label))
-    parts.extend(curve_path(curve, index, x_scale, y_scale) for index, curve in enumerate(distributions))
+    parts.extend(draw_curve(curve, index, x_scale, y_scale) for index, curve in enumerate(distributions))
 
-    entries = [(line_sample(f"line {series_class(index)}"), curve.name) for index, curve in enumerate(distributions)]
-    legend_svg, legend_height = legend(entries, panel.bottom + AXIS + 4)
-    return (WIDTH, panel.bottom + AXIS + 4 + legend_height), group([*parts, legend_svg])
+    entries = [
+        (make_line_swatch(f"line {series_class(index)}"), curve.name) for index, curve in enumerate(distributions)
+    ]
+    legend_svg, legend_height = draw_legend(entries, panel.bottom + AXIS_HEIGHT + 4)
+    return (WIDTH, panel.bottom + AXIS_HEIGHT + 4 + legend_height), group([*parts, legend_svg])
 
 
-def axis_of(distributions: Sequence[Curve]) -> LogRange:
+def find_time_range(distributions: Sequence[Curve]) -> LogRange:
     """Return a range with round bounds that covers the positive end values of all curves."""
     values = [value for curve in distributions for value in (*curve.values_us[:1], *curve.values_us[-1:]) if value > 0]
-    return log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
+    return choose_log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
 
 
-def curve_path(curve: Curve, index: int, x_scale: Log, y_scale: Linear) -> Markup:
+def draw_curve(curve: Curve, index: int, x_scale: LogScale, y_scale: LinearScale) -> Markup:
     """Draw one curve as steps: at each value it rises to the share of samples not above that value."""
     if not curve.values_us:
         return Markup()
-    # `steps` moves horizontally first, so each point has the share that applies from its value on.
+    # `build_step_path` moves horizontally first, so each point has the share that applies from its value on.
     points: list[XY] = [(x_scale.at(curve.values_us[0]), y_scale.at(0))]
     points += [
         (x_scale.at(value), y_scale.at(rank / curve.samples))
         for value, rank in zip(curve.values_us, curve.ranks, strict=True)
     ]
     points.append((x_scale.stop, y_scale.at(1)))
-    return element("path", d=steps(points), class_=f"line {series_class(index)}")
+    return element("path", d=build_step_path(points), class_=f"line {series_class(index)}")
 
 
 def series_class(index: int) -> str:
@@ -92,13 +95,13 @@ def series_class(index: int) -> str:
     return f"s{index % 8}"
 
 
-def _place_mark_labels(marks: Sequence[tuple[str, Micros]], scale: Log) -> list[tuple[str, float, float, int]]:
+def _place_mark_labels(marks: Sequence[tuple[str, Micros]], scale: LogScale) -> list[tuple[str, float, float, int]]:
     """Return (label, x of the mark, left edge of the label, row). A label that would overlap moves down a row."""
     row_ends: list[float] = []
     labels = []
     for name, value in marks:
-        label = f"{name}: {span_exact(value)}"
-        width = width_of(label)
+        label = f"{name}: {format_three_digit_duration(value)}"
+        width = estimate_text_width(label)
         x = scale.at(value)
         left = min(max(x - width / 2, 0), WIDTH - width)
         row = next((row for row, end in enumerate(row_ends) if end <= left), len(row_ends))
@@ -109,7 +112,7 @@ def _place_mark_labels(marks: Sequence[tuple[str, Micros]], scale: Log) -> list[
     return labels
 
 
-def span_exact(value: Micros) -> str:
+def format_three_digit_duration(value: Micros) -> str:
     """Format a duration with three significant digits: `672 ms`, `12.7 s`."""
     if value < SECOND:
         return f"{value / MILLISECOND:.3g}\N{NO-BREAK SPACE}ms"

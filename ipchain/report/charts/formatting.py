@@ -21,7 +21,7 @@ _DISPLAY_UNITS: Final = {
 _DURATION_UNITS: Final = ((60 * MINUTE, "h"), (MINUTE, "min"), (SECOND, "s"), (MILLISECOND, "ms"))
 
 
-def moment(at_us: Micros, step_us: Micros) -> str:
+def format_time_tick(at_us: Micros, step_us: Micros) -> str:
     """Format a time of the run with the decimals that ticks `step_us` apart need: `2:30`, `2:30.5`, `2:30.512`."""
     decimals = 0
     while decimals < 6 and step_us % 10 ** (6 - decimals):
@@ -33,17 +33,17 @@ def moment(at_us: Micros, step_us: Micros) -> str:
     return f"{format_run_time(at_us)}.{microseconds[:decimals]}"
 
 
-def exactly(at_us: Micros) -> str:
+def format_time_in_us(at_us: Micros) -> str:
     """Format a time of the run to the microsecond: `2:30.512034`."""
-    return moment(at_us, 1)
+    return format_time_tick(at_us, 1)
 
 
-def milliseconds(at_us: Micros) -> str:
+def format_time_in_ms(at_us: Micros) -> str:
     """Format a time of the run to the millisecond: `2:30.512`."""
-    return moment(at_us, MILLISECOND)
+    return format_time_tick(at_us, MILLISECOND)
 
 
-def span(length_us: Micros) -> str:
+def format_duration_tick(length_us: Micros) -> str:
     """Format a duration in the largest unit that divides it, for a tick: `0`, `200 ms`, `10 s`, `5 min`."""
     if not length_us:
         return "0"
@@ -53,12 +53,14 @@ def span(length_us: Micros) -> str:
     return f"{length_us:,}\N{NO-BREAK SPACE}\N{MICRO SIGN}s"
 
 
-def plain(value: float) -> str:
+def format_number_tick(value: float) -> str:
     """Format a number without a unit, for a tick: `0`, `0.5`, `1,000`."""
     return f"{value:,.0f}" if value == int(value) else f"{value:.4g}"
 
 
-def rounded(words: Localizer, value: float, unit: str, digits: int, *, like: float = 0, has_zeros: bool = True) -> str:
+def format_rounded_amount(
+    words: Localizer, value: float, unit: str, digits: int, *, like: float = 0, has_zeros: bool = True
+) -> str:
     """Format an amount with all its integer digits and at least `digits` significant ones: `1.6 s`, `39`, `2.1 KB`.
 
     A count gets no unit, because the metric's name says what is counted. If `like` is the greater amount, its display

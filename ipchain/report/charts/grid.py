@@ -6,10 +6,24 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.report.charts.svg import DESKTOP, EMPTY, drawing, element, line, rect, text, width_of, wrapped
+from ipchain.report.charts.svg import (
+    DESKTOP_FONT_SIZE,
+    EMPTY,
+    build_svg,
+    element,
+    estimate_text_width,
+    line,
+    rect,
+    text,
+    wrap_to_fit,
+)
 from ipchain.report.document.blocks import Bar, Grid, GridCell
 
-SIGNS: Final = {True: "\N{CHECK MARK}\N{NO-BREAK SPACE}", False: "\N{MULTIPLICATION X}\N{NO-BREAK SPACE}", None: ""}
+VERDICT_SIGNS: Final = {
+    True: "\N{CHECK MARK}\N{NO-BREAK SPACE}",
+    False: "\N{MULTIPLICATION X}\N{NO-BREAK SPACE}",
+    None: "",
+}
 
 _MAX_RINGS_ON_BAR: Final = 3
 _LINE_HEIGHT: Final = 16
@@ -20,7 +34,7 @@ _MAX_NAME_WIDTH: Final = 260
 _MIN_COLUMN_WIDTH: Final = 90
 
 
-def bar(amount: Bar, format_length: Callable[[float], str]) -> Markup:
+def draw_bar(amount: Bar, format_length: Callable[[float], str]) -> Markup:
     """Draw a bar, 16 units high, with a ring for each run. `format_length` converts a value to an SVG length."""
     if len(amount.runs) <= _MAX_RINGS_ON_BAR:
         top, ring_y, radius = 4, 8, 2.5
@@ -39,20 +53,25 @@ def bar(amount: Bar, format_length: Callable[[float], str]) -> Markup:
     return EMPTY.join(parts)
 
 
-def grid_drawing(grid: Grid) -> Markup:
+def draw_grid(grid: Grid) -> Markup:
     """Draw the grid as one SVG, as wide as its columns need."""
-    names = [wrapped(f"{row.name} ({row.remark})" if row.remark else row.name, _MAX_NAME_WIDTH) for row in grid.rows]
+    names = [
+        wrap_to_fit(f"{row.name} ({row.remark})" if row.remark else row.name, _MAX_NAME_WIDTH) for row in grid.rows
+    ]
     columns = [[row.results[column] for row in grid.rows] for column in range(len(grid.head))]
-    text_widths = [max((width_of(_format_cell(cell), DESKTOP) for cell in cells), default=0) for cells in columns]
+    text_widths = [
+        max((estimate_text_width(_format_cell(cell), DESKTOP_FONT_SIZE) for cell in cells), default=0)
+        for cells in columns
+    ]
 
-    name_widths = (width_of(name_line, DESKTOP) for name in names for name_line in name)
+    name_widths = (estimate_text_width(name_line, DESKTOP_FONT_SIZE) for name in names for name_line in name)
     widths = [max([_MIN_COLUMN_WIDTH, *name_widths])]
     for text_width, cells in zip(text_widths, columns, strict=True):
         bar_width = _BAR_WIDTH + _GAP if any(cell.bar for cell in cells) else 0
         widths.append(max(_MIN_COLUMN_WIDTH, text_width + bar_width))
     *lefts, right = accumulate((width + _GAP for width in widths), initial=_PADDING)
 
-    headings = [wrapped(heading, width) for heading, width in zip(("", *grid.head), widths, strict=True)]
+    headings = [wrap_to_fit(heading, width) for heading, width in zip(("", *grid.head), widths, strict=True)]
     top = _LINE_HEIGHT * max(map(len, headings)) + _PADDING
     parts: list[Markup] = []
     for left, heading in zip(lefts, headings, strict=True):
@@ -68,11 +87,11 @@ def grid_drawing(grid: Grid) -> Markup:
         for cell, left, text_width, scale in zip(row.results, lefts[1:], text_widths, scales, strict=True):
             parts += _draw_cell(cell, left, top + _PADDING, text_width, scale)
         top += height
-    return drawing(grid.id, grid.title, grid.note, (round(right), top), *parts)
+    return build_svg(grid.id, grid.title, grid.note, (round(right), top), *parts)
 
 
 def _format_cell(cell: GridCell) -> str:
-    return SIGNS[cell.ok] + cell.text
+    return VERDICT_SIGNS[cell.ok] + cell.text
 
 
 def _draw_lines(left: float, top: float, lines: list[str], class_: str) -> Iterator[Markup]:
@@ -82,5 +101,5 @@ def _draw_lines(left: float, top: float, lines: list[str], class_: str) -> Itera
 def _draw_cell(cell: GridCell, left: float, top: float, text_width: float, scale: float) -> Iterator[Markup]:
     yield from _draw_lines(left, top, [_format_cell(cell)], "failed" if cell.ok is False else "")
     if cell.bar:
-        bar_svg = bar(cell.bar, lambda amount: f"{amount * scale:.1f}")
+        bar_svg = draw_bar(cell.bar, lambda amount: f"{amount * scale:.1f}")
         yield element("g", bar_svg, transform=f"translate({left + text_width + 2 * _PADDING:.0f} {top:.0f})")

@@ -10,31 +10,40 @@ from markupsafe import Markup
 from msgspec import Struct
 
 from ipchain.report.charts import phrases
-from ipchain.report.charts.marks import SHAPES, class_of
-from ipchain.report.charts.plot import AXIS, LEFT, LINE, WIDTH, Panel, band_names, shading, time_axis
-from ipchain.report.charts.scale import Linear
+from ipchain.report.charts.marks import SHAPES, format_marker_class
+from ipchain.report.charts.plot import (
+    AXIS_HEIGHT,
+    LEFT_MARGIN,
+    LINE_HEIGHT,
+    WIDTH,
+    Panel,
+    draw_fault_labels,
+    draw_fault_shading,
+    draw_time_axis,
+)
+from ipchain.report.charts.scale import LinearScale
 from ipchain.report.charts.svg import (
     XY,
-    broken_line,
-    closed,
-    drawing,
+    build_polyline_path,
+    build_shape_path,
+    build_step_path,
+    build_svg,
+    close_area_path,
     element,
+    estimate_text_width,
     group,
     line,
-    shapes,
-    steps,
     text,
-    width_of,
 )
 from ipchain.report.data.lag import Lag, OfficeLag
 from ipchain.report.data.series import Band, Series
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
-STRIPS: Final = 16
+MAX_STRIPS: Final = 16
 """The most offices to draw; those with the greatest lag are chosen."""
 
-RELATED: Final = 2
+MIN_FAULT_LAG_FACTOR: Final = 2
 """Name a fault only if the lag during it exceeds the lag at other times by this factor."""
 
 
@@ -48,7 +57,7 @@ class _Strip(Struct, frozen=True):
     lag: OfficeLag
 
 
-def lag_in_entries(lag: Lag, words: Localizer) -> Figure:
+def draw_lag_in_entries(lag: Lag, words: Localizer) -> Figure:
     """Chart how many entries each office was behind, over the run."""
     strips = []
     rows = []
@@ -74,7 +83,7 @@ def lag_in_entries(lag: Lag, words: Localizer) -> Figure:
     )
 
 
-def lag_in_time(lag: Lag, words: Localizer) -> Figure:
+def draw_lag_in_time(lag: Lag, words: Localizer) -> Figure:
     """Chart the age of the oldest entry that each office was missing, over the run."""
     strips = []
     rows = []
@@ -110,14 +119,14 @@ def _summarise_entry_lag(lag: Lag, words: Localizer) -> str:
         return words.say("charts.lag_never")
 
     office = worst.office
-    behind = phrases.entries(words, worst.most)
-    band = causing_fault(worst, lag.bands)
+    behind = phrases.format_entry_count(words, worst.most)
+    band = find_causing_fault(worst, lag.bands)
     if band is None:
         return words.say("charts.lag_at_most", office=office, behind=behind, at=words.time(worst.most_at_us))
 
-    fault = phrases.short(band.fault)
+    fault = phrases.shorten_name(band.fault)
     if worst.level_again_us is None:
-        left = phrases.entries(words, worst.at_end)
+        left = phrases.format_entry_count(words, worst.at_end)
         return words.say("charts.lag_not_caught_up", office=office, behind=behind, fault=fault, left=left)
 
     fault_end_us = lag.ended_us if band.until_us is None else band.until_us
@@ -139,7 +148,7 @@ def _summarise_time_lag(lag: Lag, words: Localizer) -> str:
     )
 
 
-def causing_fault(office_lag: OfficeLag, bands: Sequence[Band]) -> Band | None:
+def find_causing_fault(office_lag: OfficeLag, bands: Sequence[Band]) -> Band | None:
     """Find the fault that caused an office's peak lag: the last to begin before the peak and overlap that lag.
 
     Return None if there is no such fault, or if the lag at other times reached half of the peak.
@@ -160,7 +169,7 @@ def causing_fault(office_lag: OfficeLag, bands: Sequence[Band]) -> Band | None:
         for at_us, value in zip(office_lag.entries.at_us, office_lag.entries.values, strict=True)
         if at_us < episode_start_us or (office_lag.level_again_us is not None and at_us >= office_lag.level_again_us)
     ]
-    return band if office_lag.most > RELATED * max(lag_at_other_times, default=0) else None
+    return band if office_lag.most > MIN_FAULT_LAG_FACTOR * max(lag_at_other_times, default=0) else None
 
 
 # ---- drawing ------------------------------------------------------------------------------------
@@ -178,27 +187,27 @@ def _build_figure(
     words: Localizer,
 ) -> Figure:
     visible_strips = strips
-    if len(strips) > STRIPS:
-        worst_indexes = sorted(range(len(strips)), key=lambda index: -strips[index].peak[1])[:STRIPS]
+    if len(strips) > MAX_STRIPS:
+        worst_indexes = sorted(range(len(strips)), key=lambda index: -strips[index].peak[1])[:MAX_STRIPS]
         visible_strips = [strips[index] for index in sorted(worst_indexes)]
     worst_strip = max(visible_strips, key=lambda strip: strip.peak[1])
 
     strip_height = 46 if len(visible_strips) <= 6 else 30
-    right = WIDTH - 12 - max(width_of(strip.says) for strip in visible_strips)
-    x_scale = Panel(LEFT, right, 0, 0).over_time(0, lag.ended_us)
-    fault_labels = band_names(lag.bands, x_scale, 0)
-    top = fault_labels.height + LINE
-    panel = Panel(LEFT, right, top, top + strip_height * len(visible_strips))
+    right = WIDTH - 12 - max(estimate_text_width(strip.says) for strip in visible_strips)
+    x_scale = Panel(LEFT_MARGIN, right, 0, 0).over_time(0, lag.ended_us)
+    fault_labels = draw_fault_labels(lag.bands, x_scale, 0)
+    top = fault_labels.height + LINE_HEIGHT
+    panel = Panel(LEFT_MARGIN, right, top, top + strip_height * len(visible_strips))
 
     parts = [
         fault_labels.svg,
-        text(WIDTH, fault_labels.height + LINE / 2, words.say("charts.greatest"), "quiet", "end"),
-        shading(lag.bands, x_scale, fault_labels.height, panel.bottom),
-        time_axis(panel, x_scale, words.say("charts.time_of_run")),
+        text(WIDTH, fault_labels.height + LINE_HEIGHT / 2, words.say("charts.greatest"), "quiet", "end"),
+        draw_fault_shading(lag.bands, x_scale, fault_labels.height, panel.bottom),
+        draw_time_axis(panel, x_scale, words.say("charts.time_of_run")),
     ]
     max_lag = max(1, worst_strip.peak[1])
     for row, strip in enumerate(visible_strips):
-        y_scale = Linear(0, max_lag, top + (row + 1) * strip_height - 2, top + row * strip_height + 6)
+        y_scale = LinearScale(0, max_lag, top + (row + 1) * strip_height - 2, top + row * strip_height + 6)
         parts.append(_draw_strip(strip, x_scale, y_scale, stepped=stepped))
 
     notes = [words.say("charts.lag_one_scale", most=worst_strip.says)]
@@ -206,25 +215,25 @@ def _build_figure(
         notes.append(words.say("charts.lag_worst_only", shown=len(visible_strips), of=len(strips)))
     if any(strip.lag.down for strip in visible_strips):
         notes.append(words.say("charts.lag_down"))
-    notes.append(phrases.faults(words, lag.bands))
+    notes.append(phrases.describe_fault_periods(words, lag.bands))
     is_thinned = any(strip.series.is_thinned for strip in visible_strips)
-    notes.append(phrases.thinning(words, thinned=is_thinned, slots=lag.slots))
+    notes.append(phrases.describe_downsampling(words, thinned=is_thinned, slots=lag.slots))
     note = words.sentences(*notes)
 
-    svg = drawing(id_, title, finding, (WIDTH, panel.bottom + AXIS), *parts)
+    svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT), *parts)
     return Figure(id_, title, finding, svg, table, note)
 
 
-def _draw_strip(strip: _Strip, x_scale: Linear, y_scale: Linear, *, stepped: bool) -> Markup:
+def _draw_strip(strip: _Strip, x_scale: LinearScale, y_scale: LinearScale, *, stepped: bool) -> Markup:
     middle = (y_scale.start + y_scale.stop) / 2
     points: list[XY] = [
         (x_scale.at(at_us), y_scale.at(value))
         for at_us, value in zip(strip.series.at_us, strip.series.values, strict=True)
     ]
     points.append((x_scale.stop, points[-1][1]))
-    path = steps(points) if stepped else broken_line(points)
+    path = build_step_path(points) if stepped else build_polyline_path(points)
     parts = [
-        element("path", d=closed(path, x_scale.stop, points[0][0], y_scale.start), class_="area s0"),
+        element("path", d=close_area_path(path, x_scale.stop, points[0][0], y_scale.start), class_="area s0"),
         element("path", d=path, class_="line s0"),
         line(x_scale.start, y_scale.start, x_scale.stop, y_scale.start, "base"),
         *(
@@ -237,6 +246,6 @@ def _draw_strip(strip: _Strip, x_scale: Linear, y_scale: Linear, *, stepped: boo
 
     peak_at_us, peak_value = strip.peak
     if peak_value:
-        peak = shapes([(x_scale.at(peak_at_us), y_scale.at(peak_value))], SHAPES["dot"])
-        parts.append(element("path", d=peak, class_=class_of("dot", "s0")))
+        peak = build_shape_path([(x_scale.at(peak_at_us), y_scale.at(peak_value))], SHAPES["dot"])
+        parts.append(element("path", d=peak, class_=format_marker_class("dot", "s0")))
     return group(parts)

@@ -83,7 +83,7 @@ class Drawing:
         return self.width <= WIDTH * 1.15
 
 
-def text_width(text: str) -> int:
+def estimate_text_width(text: str) -> int:
     """Return an upper estimate of the text's width in the diagram's 13-pixel font."""
     return round(sum(map(_estimate_character_width, text)))
 
@@ -94,13 +94,13 @@ def _estimate_character_width(character: str) -> float:
     return 8.6 if character.isupper() else 6.5
 
 
-def wrapped(text: str, width: int, max_lines: int) -> list[str]:
+def wrap_label(text: str, width: int, max_lines: int) -> list[str]:
     """Wrap text to the width, at spaces where possible. If it needs too many lines, end it with an ellipsis."""
     lines: list[str] = []
     rest = " ".join(text.split())
     while rest and len(lines) < max_lines:
         length = 1
-        while length < len(rest) and text_width(rest[: length + 1]) <= width:
+        while length < len(rest) and estimate_text_width(rest[: length + 1]) <= width:
             length += 1
 
         if length < len(rest):
@@ -158,7 +158,7 @@ class Captions(Struct, frozen=True):
     listed: Callable[[Iterable[str]], str]
 
 
-def lay_out(data: LedgersData, captions: Captions) -> Drawing:
+def lay_out_lanes(data: LedgersData, captions: Captions) -> Drawing:
     """Lay out the diagram in one language."""
     return _Picture(data, captions).drawing
 
@@ -195,19 +195,19 @@ class _Picture:
     def _reserve_space(self, disc_labels: Sequence[_DiscLabel]) -> None:
         axis = self._axis
         for moment, ledger, is_above, lines, _ in disc_labels:
-            half_width = max(map(text_width, lines), default=0) // 2
+            half_width = max(map(estimate_text_width, lines), default=0) // 2
             axis.add(moment, (ledger, is_above), half_width, half_width)
 
         for arrow in self._data.arrows:
             gap = self._get_gap_track(arrow)
             axis.add(arrow.sent_us, (arrow.sender,), 14, 0)
-            axis.add(arrow.sent_us, gap, text_width(self._translate(arrow.label)) - 6, 0)
+            axis.add(arrow.sent_us, gap, estimate_text_width(self._translate(arrow.label)) - 6, 0)
             for moment in filter(None, (arrow.taken_us, arrow.settled_us)):
-                after = text_width(self._captions.answer) - 8 if self._has_response_label(arrow, moment) else 0
+                after = estimate_text_width(self._captions.answer) - 8 if self._has_response_label(arrow, moment) else 0
                 axis.add(moment, gap, 0, after)
 
         for fault in self._data.faults:
-            label_width = max(map(text_width, self._wrap_fault_label(fault)), default=0)
+            label_width = max(map(estimate_text_width, self._wrap_fault_label(fault)), default=0)
             axis.add(fault.from_us, fault.ledgers, 0, label_width + 4)
             if fault.until_us < self._end_us:
                 axis.add(fault.until_us, fault.ledgers)
@@ -216,13 +216,13 @@ class _Picture:
             if all(span.tone == "title" for span in row.spans):
                 continue
             for span in row.spans:
-                label_width = text_width(self._translate(span.label))
+                label_width = estimate_text_width(self._translate(span.label))
                 axis.add(span.from_us, row.right.en, 0, min(label_width * 10 // 9 + 18, 170))
 
     def _list_disc_labels(self) -> Iterator[_DiscLabel]:
         last_lane = self._data.lanes[-1].name
         for mark in self._data.marks:
-            lines = wrapped(self._translate(mark.label), _LABEL_WIDTH, 3)
+            lines = wrap_label(self._translate(mark.label), _LABEL_WIDTH, 3)
             is_above = self._lane_y[mark.peer] > self._lane_y[mark.ledger] if mark.peer else mark.ledger != last_lane
             yield mark.at_us, mark.ledger, is_above, lines, "refused" if mark.is_refused else "plain"
 
@@ -234,7 +234,7 @@ class _Picture:
             else:
                 tone = "entered"
             is_above = self._lane_y[arrow.sender] > self._lane_y[arrow.receiver]
-            lines = wrapped(self._translate(arrow.result), _LABEL_WIDTH, 3)
+            lines = wrap_label(self._translate(arrow.result), _LABEL_WIDTH, 3)
             yield arrow.taken_us or arrow.sent_us, arrow.receiver, is_above, lines, tone
 
     def _wrap_fault_label(self, fault: Span) -> list[str]:
@@ -243,8 +243,8 @@ class _Picture:
             return []
         label = self._translate(fault.word)
         if len(fault.ledgers) > 1:
-            return wrapped(label, 64, 2)
-        return wrapped(label, 120, 1)
+            return wrap_label(label, 64, 2)
+        return wrap_label(label, 120, 1)
 
     def _get_gap_track(self, arrow: Arrow) -> object:
         """Return the track between the sender's lane and the next lane towards the receiver."""
@@ -274,11 +274,11 @@ class _Picture:
         for moment, x in sorted(self._axis.x.items()):
             text = format_run_time(moment)
             is_end = x > drawing.width - 20
-            left = x - text_width(text) // (1 if is_end else 2)
+            left = x - estimate_text_width(text) // (1 if is_end else 2)
             if text != previous_text and left >= next_free_x:
                 drawing.labels.append(Label(x, 16, (text,), "time", "end" if is_end else "middle"))
                 drawing.lines.append((f"M{x} 22V{self._bottom}", "grid"))
-                next_free_x = x + text_width(text) // 2 + 8
+                next_free_x = x + estimate_text_width(text) // 2 + 8
                 previous_text = text
 
     def _draw_lanes(self) -> None:
@@ -286,8 +286,8 @@ class _Picture:
         for lane in self._data.lanes:
             y = self._lane_y[lane.name]
             drawing.lines.append((f"M{LEFT} {y}H{drawing.width - 2}", "lane"))
-            drawing.labels.append(Label(0, y - 14, wrapped(lane.name, LEFT - 30, 1), "name", "start"))
-            offices = wrapped(self._captions.listed(map(self._translate, lane.offices)), LEFT - 8, 4)
+            drawing.labels.append(Label(0, y - 14, wrap_label(lane.name, LEFT - 30, 1), "name", "start"))
+            offices = wrap_label(self._captions.listed(map(self._translate, lane.offices)), LEFT - 8, 4)
             drawing.labels.append(Label(0, y + 3, offices, "offices", "start"))
 
     def _draw_disc(self, moment: Micros, ledger: str, sign: str, tone: str) -> None:
@@ -327,11 +327,11 @@ class _Picture:
         """Draw a row of bars for the holders of each right, starting at `y`. Return the y below the last row."""
         drawing = self.drawing
         for row in self._data.titles:
-            name = wrapped(self._captions.title_of(self._translate(row.right)), LEFT - 4, 1)
+            name = wrap_label(self._captions.title_of(self._translate(row.right)), LEFT - 4, 1)
             drawing.labels.append(Label(0, y + 16, name, "row", "start"))
             for span in row.spans:
                 box = self._draw_bar(span, y, span.tone)
-                lines = wrapped(self._translate(span.label), box.width * 9 // 10 - 12, 1) if box.width > 40 else ()
+                lines = wrap_label(self._translate(span.label), box.width * 9 // 10 - 12, 1) if box.width > 40 else ()
                 drawing.labels.append(Label(box.x + 8, y + 16, lines, "on-bar", "start"))
             y += _BAR_HEIGHT + 8
         return y
@@ -349,8 +349,8 @@ class _Picture:
         for fault in self._data.faults:
             left = self._find_x(fault.from_us)
             right = self._find_x(fault.until_us)
-            lines = wrapped(self._translate(fault.label), (drawing.width - LEFT) // 2, 1)
-            label_width = max(map(text_width, lines), default=0) + 14
+            lines = wrap_label(self._translate(fault.label), (drawing.width - LEFT) // 2, 1)
+            label_width = max(map(estimate_text_width, lines), default=0) + 14
 
             # The label goes inside the bar if it fits, else to its right, else to its left.
             occupied_left, occupied_right = left, right

@@ -8,30 +8,50 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.metrics.metric import P99_NEEDS
+from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.report.charts import phrases
-from ipchain.report.charts.ecdf import Curve, curves
-from ipchain.report.charts.marks import SHAPES, class_of
+from ipchain.report.charts.ecdf import Curve, draw_ecdf
+from ipchain.report.charts.formatting import format_duration_tick
+from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.plot import (
-    AXIS,
-    LEFT,
-    RIGHT,
-    TITLE,
+    AXIS_HEIGHT,
+    LEFT_MARGIN,
+    RIGHT_MARGIN,
+    TITLE_HEIGHT,
     WIDTH,
     Panel,
-    axis_below,
-    axis_left,
-    band_names,
-    dot_sample,
-    legend,
-    shading,
-    shape_sample,
-    time_axis,
+    draw_fault_labels,
+    draw_fault_shading,
+    draw_legend,
+    draw_time_axis,
+    draw_x_axis,
+    draw_y_axis,
+    make_dot_swatch,
+    make_shape_swatch,
 )
-from ipchain.report.charts.scale import Log, log_range, span
-from ipchain.report.charts.svg import XY, dots, drawing, element, fitted, group, line, shapes, text, width_of
-from ipchain.report.data.latency import CURVE, POINTS, SLOWEST, Fate, Group, Latency, Spread
+from ipchain.report.charts.scale import LogScale, choose_log_range
+from ipchain.report.charts.svg import (
+    XY,
+    build_dot_path,
+    build_shape_path,
+    build_svg,
+    element,
+    estimate_text_width,
+    group,
+    line,
+    text,
+    truncate_to_fit,
+)
+from ipchain.report.data.latency import (
+    MAX_CURVE_POINTS,
+    MAX_PLOTTED_REQUESTS,
+    SLOWEST_ALWAYS_PLOTTED,
+    Fate,
+    Group,
+    Latency,
+    Spread,
+)
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
@@ -48,11 +68,11 @@ _OUTCOME_STYLES: Final[tuple[tuple[Fate, str, str, str], ...]] = (
 )
 """Each outcome of a request, with its shape, its CSS class and the key of its name."""
 
-ROWS: Final = 40
+MAX_ROWS: Final = 40
 """The most groups to draw; the table lists all."""
 
 
-def latency_distribution(latency: Latency, words: Localizer) -> Figure:
+def draw_latency_distribution(latency: Latency, words: Localizer) -> Figure:
     """Chart the cumulative distribution of latency: for all requests, outside faults, and during faults."""
     spreads = [spread for spread in latency.spreads if spread.group in _GROUP_NAME_KEYS and spread.samples]
     title = words.say("charts.latency_distribution_title")
@@ -65,50 +85,54 @@ def latency_distribution(latency: Latency, words: Localizer) -> Figure:
     overall = latency.spreads[0]
     percentiles = (("p50", overall.p50_us), ("p95", overall.p95_us), ("p99", overall.p99_us))
     marks = [(name, value) for name, value in percentiles if value is not None]
-    size, content = curves(distributions, marks, words.say("charts.latency_axis"), words)
-    svg = drawing("latency-distribution", title, finding, size, content)
+    size, content = draw_ecdf(distributions, marks, words.say("charts.latency_axis"), words)
+    svg = build_svg("latency-distribution", title, finding, size, content)
 
     notes = [words.say("charts.latency_from_due")]
-    if 0 < overall.samples < P99_NEEDS:
-        notes.append(words.say("charts.latency_no_p99", needed=P99_NEEDS))
+    if 0 < overall.samples < MIN_SAMPLES_FOR_P99:
+        notes.append(words.say("charts.latency_no_p99", needed=MIN_SAMPLES_FOR_P99))
     if overall.open:
-        notes.append(words.say("charts.latency_open_counted", requests=phrases.requests(words, overall.open)))
-    if any(spread.samples > CURVE for spread in spreads):
-        notes.append(words.say("charts.latency_curve", points=CURVE))
+        notes.append(
+            words.say("charts.latency_open_counted", requests=phrases.format_request_count(words, overall.open))
+        )
+    if any(spread.samples > MAX_CURVE_POINTS for spread in spreads):
+        notes.append(words.say("charts.latency_curve", points=MAX_CURVE_POINTS))
     if latency.warm_up_us:
         notes.append(words.say("charts.note_warm_up", length=words.length(latency.warm_up_us)))
     note = words.sentences(*notes)
     return Figure("latency-distribution", title, finding, svg, _build_percentile_table(spreads, words), note)
 
 
-def latency_by_cut(latency: Latency, words: Localizer) -> Figure:
+def draw_latency_breakdown(latency: Latency, words: Localizer) -> Figure:
     """Chart the median, 95th percentile and maximum of latency: with and without faults, by verb, and by office."""
     spreads = [spread for spread in latency.spreads if spread.samples]
     title = words.say("charts.latency_cut_title")
     finding = _summarise_offices(latency, words)
     note = words.sentences(
         words.say("charts.latency_cut_marks"),
-        words.say("charts.note_first_rows", shown=ROWS, of=len(spreads)) if len(spreads) > ROWS else "",
+        words.say("charts.note_first_rows", shown=MAX_ROWS, of=len(spreads)) if len(spreads) > MAX_ROWS else "",
     )
-    svg = drawing("latency-cuts", title, finding, *_draw_breakdown(spreads[:ROWS], words))
+    svg = build_svg("latency-cuts", title, finding, *_draw_breakdown(spreads[:MAX_ROWS], words))
     return Figure("latency-cuts", title, finding, svg, _build_percentile_table(spreads, words), note)
 
 
-def latency_over_time(latency: Latency, words: Localizer) -> Figure:
+def draw_latency_over_time(latency: Latency, words: Localizer) -> Figure:
     """Plot each request's latency against its due time, marked by its outcome."""
     points = latency.points
     title = words.say("charts.latency_points_title")
     finding = words.say(
         "charts.latency_points_finding",
-        requests=phrases.requests(words, points.of),
+        requests=phrases.format_request_count(words, points.of),
         refused=latency.refused,
         open=latency.open,
     )
     sampling_note = ""
     if points.of > len(points.due_us):
-        sampling_note = words.say("charts.latency_points_thinned", shown=POINTS, of=points.of, slowest=SLOWEST)
-    note = words.sentences(sampling_note, phrases.faults(words, latency.bands))
-    svg = drawing("latency-points", title, finding, *_draw_scatter(latency, words))
+        sampling_note = words.say(
+            "charts.latency_points_thinned", shown=MAX_PLOTTED_REQUESTS, of=points.of, slowest=SLOWEST_ALWAYS_PLOTTED
+        )
+    note = words.sentences(sampling_note, phrases.describe_fault_periods(words, latency.bands))
+    svg = build_svg("latency-points", title, finding, *_draw_scatter(latency, words))
     return Figure("latency-points", title, finding, svg, _build_outcome_table(latency, words), note)
 
 
@@ -121,7 +145,7 @@ def _summarise_distribution(latency: Latency, words: Localizer) -> str:
         return words.say("charts.latency_nothing")
     summary = words.say(
         "charts.latency_finding",
-        requests=phrases.requests(words, overall.samples),
+        requests=phrases.format_request_count(words, overall.samples),
         half=words.length(overall.p50_us),
         nearly_all=words.length(overall.p95_us),
     )
@@ -193,12 +217,21 @@ def _build_outcome_table(latency: Latency, words: Localizer) -> Table:
 def _draw_breakdown(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[int, float], Markup]:
     """Draw a row per group: a thick line from the median to the 95th percentile, and a thin one to the maximum."""
     values = [value for spread in spreads for value in (spread.p50_us, spread.most_us) if value]
-    axis = log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
-    left = 12 + min(200, max((width_of(_name_group(spread, words)) for spread in spreads), default=LEFT))
-    panel = Panel(left, WIDTH - RIGHT, 4, 4 + 26 * len(spreads))
-    scale = Log(axis.low, axis.high, panel.left, panel.right)
+    axis = choose_log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
+    left = 12 + min(
+        200, max((estimate_text_width(_name_group(spread, words)) for spread in spreads), default=LEFT_MARGIN)
+    )
+    panel = Panel(left, WIDTH - RIGHT_MARGIN, 4, 4 + 26 * len(spreads))
+    scale = LogScale(axis.low, axis.high, panel.left, panel.right)
 
-    parts = [axis_below(panel, scale, [(value, span(value)) for value in axis.ticks], words.say("charts.latency_axis"))]
+    parts = [
+        draw_x_axis(
+            panel,
+            scale,
+            [(value, format_duration_tick(value)) for value in axis.ticks],
+            words.say("charts.latency_axis"),
+        )
+    ]
     for row, spread in enumerate(spreads):
         y = panel.top + 26 * row + 13
         p50_x, p95_x, max_x = (scale.at(value or 0) for value in (spread.p50_us, spread.p95_us, spread.most_us))
@@ -206,32 +239,43 @@ def _draw_breakdown(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[
             parts.append(line(0, y - 13, panel.right, y - 13, "grid"))
         parts.extend(
             (
-                text(0, y, fitted(_name_group(spread, words), left - 8), "name"),
+                text(0, y, truncate_to_fit(_name_group(spread, words), left - 8), "name"),
                 line(p50_x, y, max_x, y, "thin s0"),
                 line(p50_x, y, p95_x, y, "thick s0"),
-                element("path", d=shapes([(p50_x, y)], SHAPES["dot"]), class_=class_of("dot", "s0")),
-                element("path", d=shapes([(p95_x, y)], SHAPES["bar"]), class_=class_of("bar", "s0")),
-                element("path", d=shapes([(max_x, y)], SHAPES["ring"]), class_=class_of("ring", "s0")),
+                element(
+                    "path", d=build_shape_path([(p50_x, y)], SHAPES["dot"]), class_=format_marker_class("dot", "s0")
+                ),
+                element(
+                    "path", d=build_shape_path([(p95_x, y)], SHAPES["bar"]), class_=format_marker_class("bar", "s0")
+                ),
+                element(
+                    "path", d=build_shape_path([(max_x, y)], SHAPES["ring"]), class_=format_marker_class("ring", "s0")
+                ),
             )
         )
-    return (WIDTH, panel.bottom + AXIS), group(parts)
+    return (WIDTH, panel.bottom + AXIS_HEIGHT), group(parts)
 
 
 def _draw_scatter(latency: Latency, words: Localizer) -> tuple[tuple[int, float], Markup]:
     points = latency.points
     latencies_us = [value for value in points.took_us if value > 0]
-    axis = log_range(min(latencies_us, default=MILLISECOND), max(latencies_us, default=SECOND))
-    x_scale = Panel(LEFT, WIDTH - RIGHT, 0, 0).over_time(0, latency.ended_us)
-    fault_labels = band_names(latency.bands, x_scale, 0)
-    top = fault_labels.height + TITLE
-    panel = Panel(LEFT, WIDTH - RIGHT, top, top + 220)
-    y_scale = Log(axis.low, axis.high, panel.bottom, panel.top)
+    axis = choose_log_range(min(latencies_us, default=MILLISECOND), max(latencies_us, default=SECOND))
+    x_scale = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, 0, 0).over_time(0, latency.ended_us)
+    fault_labels = draw_fault_labels(latency.bands, x_scale, 0)
+    top = fault_labels.height + TITLE_HEIGHT
+    panel = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, top, top + 220)
+    y_scale = LogScale(axis.low, axis.high, panel.bottom, panel.top)
 
     parts = [
         fault_labels.svg,
-        shading(latency.bands, x_scale, fault_labels.height, panel.bottom),
-        time_axis(panel, x_scale, words.say("charts.due_at")),
-        axis_left(panel, y_scale, [(value, span(value)) for value in axis.ticks], words.say("charts.latency_axis")),
+        draw_fault_shading(latency.bands, x_scale, fault_labels.height, panel.bottom),
+        draw_time_axis(panel, x_scale, words.say("charts.due_at")),
+        draw_y_axis(
+            panel,
+            y_scale,
+            [(value, format_duration_tick(value)) for value in axis.ticks],
+            words.say("charts.latency_axis"),
+        ),
     ]
     legend_entries = []
     for outcome, shape, class_, key in _OUTCOME_STYLES:
@@ -243,11 +287,13 @@ def _draw_scatter(latency: Latency, words: Localizer) -> tuple[tuple[int, float]
         if not positions:
             continue
         if shape == "dot":
-            parts.append(element("path", d=dots(positions), class_=f"dots {class_}"))
-            legend_entries.append((dot_sample(class_), words.say(key)))
+            parts.append(element("path", d=build_dot_path(positions), class_=f"dots {class_}"))
+            legend_entries.append((make_dot_swatch(class_), words.say(key)))
         else:
-            parts.append(element("path", d=shapes(positions, SHAPES[shape]), class_=class_of(shape, class_)))
-            legend_entries.append((shape_sample(shape, class_), words.say(key)))
+            parts.append(
+                element("path", d=build_shape_path(positions, SHAPES[shape]), class_=format_marker_class(shape, class_))
+            )
+            legend_entries.append((make_shape_swatch(shape, class_), words.say(key)))
 
-    legend_svg, legend_height = legend(legend_entries, panel.bottom + AXIS + 4)
-    return (WIDTH, panel.bottom + AXIS + 4 + legend_height), group([*parts, legend_svg])
+    legend_svg, legend_height = draw_legend(legend_entries, panel.bottom + AXIS_HEIGHT + 4)
+    return (WIDTH, panel.bottom + AXIS_HEIGHT + 4 + legend_height), group([*parts, legend_svg])

@@ -8,10 +8,32 @@ from markupsafe import Markup
 from ipchain.consensus.model import RoundWord
 from ipchain.names import Micros
 from ipchain.report.charts import phrases
-from ipchain.report.charts.plot import AXIS, LEFT, LINE, RIGHT, TITLE, WIDTH, Panel, band_names, shading, time_axis
-from ipchain.report.charts.scale import Linear, milliseconds
-from ipchain.report.charts.share_bar import Portion, share_bar
-from ipchain.report.charts.svg import drawing, element, fitted, group, line, rect, steps, text, width_of
+from ipchain.report.charts.formatting import format_time_in_ms
+from ipchain.report.charts.plot import (
+    AXIS_HEIGHT,
+    LEFT_MARGIN,
+    LINE_HEIGHT,
+    RIGHT_MARGIN,
+    TITLE_HEIGHT,
+    WIDTH,
+    Panel,
+    draw_fault_labels,
+    draw_fault_shading,
+    draw_time_axis,
+)
+from ipchain.report.charts.scale import LinearScale
+from ipchain.report.charts.share_bar import Portion, draw_share_bar
+from ipchain.report.charts.svg import (
+    build_step_path,
+    build_svg,
+    element,
+    estimate_text_width,
+    group,
+    line,
+    rect,
+    text,
+    truncate_to_fit,
+)
 from ipchain.report.data.leaders import Leaders
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
@@ -27,7 +49,7 @@ _ROUND_KEYS: Final[Mapping[RoundWord, tuple[str, str, str]]] = {
 """For each protocol's word for a round: the sentence keys of the note, the table column and the legend."""
 
 
-def leaders_over_time(leaders: Leaders, words: Localizer) -> Figure:
+def draw_leaders_over_time(leaders: Leaders, words: Localizer) -> Figure:
     """Chart which office was the leader when."""
     title = words.say("charts.leaders_title")
     finding = _summarise(leaders, words)
@@ -37,20 +59,20 @@ def leaders_over_time(leaders: Leaders, words: Localizer) -> Figure:
         words.say("charts.note_first_rows", shown=drawn_count, of=leaders.reigns_of)
         if drawn_count < leaders.reigns_of
         else "",
-        phrases.faults(words, leaders.bands),
+        phrases.describe_fault_periods(words, leaders.bands),
     )
-    svg = drawing("leaders-lanes", title, finding, *_draw_lanes(leaders, words))
+    svg = build_svg("leaders-lanes", title, finding, *_draw_lanes(leaders, words))
     return Figure("leaders-lanes", title, finding, svg, _build_table(leaders, words), note)
 
 
-def leading_shares(leaders: Leaders, words: Localizer) -> Figure:
+def draw_leadership_shares(leaders: Leaders, words: Localizer) -> Figure:
     """Chart each office's share of the time as leader, and the share without a leader."""
     portions = [
         Portion(office, led_us, words.length(led_us))
         for office, led_us in zip(leaders.offices, leaders.led_us, strict=True)
     ]
     portions.append(Portion(words.say("charts.nobody"), leaders.vacant_us, words.length(leaders.vacant_us)))
-    return share_bar("leaders-shares", words.say("charts.leaders_shares_title"), portions, words)
+    return draw_share_bar("leaders-shares", words.say("charts.leaders_shares_title"), portions, words)
 
 
 def _summarise(leaders: Leaders, words: Localizer) -> str:
@@ -94,7 +116,13 @@ def _build_table(leaders: Leaders, words: Localizer) -> Table:
             words.say("charts.length"),
         ),
         tuple(
-            (milliseconds(since_us), milliseconds(until_us), leader, round_, words.length(until_us - since_us))
+            (
+                format_time_in_ms(since_us),
+                format_time_in_ms(until_us),
+                leader,
+                round_,
+                words.length(until_us - since_us),
+            )
             for since_us, until_us, leader, round_ in sorted(rows)
         ),
     )
@@ -102,18 +130,20 @@ def _build_table(leaders: Leaders, words: Localizer) -> Table:
 
 def _draw_lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], Markup]:
     nobody = words.say("charts.nobody")
-    left = 12 + max(LEFT - 12, width_of(nobody))
-    x_scale = Panel(left, WIDTH - RIGHT, 0, 0).over_time(0, leaders.ended_us)
-    fault_labels = band_names(leaders.bands, x_scale, 0)
-    rounds_panel = Panel(left, WIDTH - RIGHT, fault_labels.height + TITLE, fault_labels.height + TITLE + 50)
+    left = 12 + max(LEFT_MARGIN - 12, estimate_text_width(nobody))
+    x_scale = Panel(left, WIDTH - RIGHT_MARGIN, 0, 0).over_time(0, leaders.ended_us)
+    fault_labels = draw_fault_labels(leaders.bands, x_scale, 0)
+    rounds_panel = Panel(
+        left, WIDTH - RIGHT_MARGIN, fault_labels.height + TITLE_HEIGHT, fault_labels.height + TITLE_HEIGHT + 50
+    )
     top = rounds_panel.bottom + 10
     lanes = (*leaders.offices, nobody)
-    panel = Panel(left, WIDTH - RIGHT, top, top + _LANE_HEIGHT * len(lanes))
+    panel = Panel(left, WIDTH - RIGHT_MARGIN, top, top + _LANE_HEIGHT * len(lanes))
 
     parts: list[Markup] = [
         fault_labels.svg,
-        shading(leaders.bands, x_scale, fault_labels.height, panel.bottom),
-        time_axis(
+        draw_fault_shading(leaders.bands, x_scale, fault_labels.height, panel.bottom),
+        draw_time_axis(
             Panel(panel.left, panel.right, rounds_panel.top, panel.bottom), x_scale, words.say("charts.time_of_run")
         ),
         _draw_rounds(leaders, x_scale, rounds_panel, words),
@@ -130,7 +160,7 @@ def _draw_lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], 
         y = top + _LANE_HEIGHT * (row_of[reign.office] + 0.5)
         parts.append(rect(start_x, y - 10, end_x - start_x, 20, "fill s0"))
         label = words.number(reign.round)
-        if fitted(label, end_x - start_x - 6) == label:
+        if truncate_to_fit(label, end_x - start_x - 6) == label:
             parts.append(text((start_x + end_x) / 2, y, label, "inside", "middle"))
 
     y = top + _LANE_HEIGHT * (len(lanes) - 0.5)
@@ -138,23 +168,23 @@ def _draw_lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], 
         rect(x_scale.at(since_us), y - 10, x_scale.at(until_us) - x_scale.at(since_us), 20, "fill s7")
         for since_us, until_us in leaders.vacancies
     )
-    return (WIDTH, panel.bottom + AXIS), group(parts)
+    return (WIDTH, panel.bottom + AXIS_HEIGHT), group(parts)
 
 
-def _draw_rounds(leaders: Leaders, x_scale: Linear, panel: Panel, words: Localizer) -> Markup:
+def _draw_rounds(leaders: Leaders, x_scale: LinearScale, panel: Panel, words: Localizer) -> Markup:
     """Draw the highest term or view that any office had entered, as a step line."""
     title = words.say(_ROUND_KEYS[leaders.round_word][2])
-    parts = [text(0, panel.top - LINE, title, "quiet")]
+    parts = [text(0, panel.top - LINE_HEIGHT, title, "quiet")]
     if leaders.rounds.values:
         highest_round = max(1, leaders.rounds.values[-1])
-        y_scale = Linear(0, highest_round, panel.bottom, panel.top + 6)
+        y_scale = LinearScale(0, highest_round, panel.bottom, panel.top + 6)
         points = [(x_scale.at(0), y_scale.at(0))]
         points += [
             (x_scale.at(at_us), y_scale.at(value))
             for at_us, value in zip(leaders.rounds.at_us, leaders.rounds.values, strict=True)
         ]
         points.append((x_scale.stop, points[-1][1]))
-        parts.append(element("path", d=steps(points), class_="line s0"))
+        parts.append(element("path", d=build_step_path(points), class_="line s0"))
         parts.extend(
             text(panel.left - 6, y_scale.at(value), words.number(value), "tick", "end") for value in (0, highest_round)
         )

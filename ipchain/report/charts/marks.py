@@ -24,9 +24,9 @@ SHAPES: Final = MappingProxyType(
 )
 """The path of each shape by name. `ring`, `cross`, `plus`, `bar` and `bars` are stroked; the others are filled."""
 
-LINES: Final = frozenset(("ring", "cross", "plus", "bar", "bars"))
+STROKED_SHAPES: Final = frozenset(("ring", "cross", "plus", "bar", "bars"))
 
 
-def class_of(shape: str, colour: str) -> str:
+def format_marker_class(shape: str, colour: str) -> str:
     """Return a marker's CSS classes: stroked or filled, and its colour."""
-    return f"{'stroked' if shape in LINES else 'filled'} {colour}"
+    return f"{'stroked' if shape in STROKED_SHAPES else 'filled'} {colour}"

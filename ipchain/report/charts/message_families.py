@@ -72,7 +72,7 @@ _FAMILY_BY_KIND: Final = MappingProxyType(
 )
 
 
-def family_of(kind: str) -> int:
+def find_family_index(kind: str) -> int:
     """Return the index in `FAMILIES` of the family that a kind of message belongs to."""
     family_id = _FAMILY_BY_KIND.get(kind, "other")
     return next(index for index, family in enumerate(FAMILIES) if family.id == family_id)
@@ -112,7 +112,7 @@ MARKS: Final = (
 
 MARK_BY_ID: Final = MappingProxyType({mark.id: mark for mark in MARKS})
 
-STOPS: Final = MappingProxyType({"stopped": "down", "halted": "down", "paused": "down"})
+STOP_MARKS: Final = MappingProxyType({"stopped": "down", "halted": "down", "paused": "down"})
 """The marks after which an office is inactive, each with the CSS class of its lane."""
 
-GOES_ON: Final = frozenset(("started", "resumed"))
+RESUME_MARKS: Final = frozenset(("started", "resumed"))

@@ -16,7 +16,7 @@ from ipchain.report.charts.svg import XY
 from ipchain.report.data.picture import Place
 
 WIDTH: Final = 720
-FEW, NAMED, CODED = 6, 14, 40
+MAX_OFFICES_ON_SMALL_MAP, MAX_OFFICES_WITH_LABELS, MAX_OFFICES_WITH_CODES = 6, 14, 40
 """The most offices that fit on the small map, that have room for labels, and that have room for discs with codes."""
 
 STRIDES: Final = (1, 2, 3, 4)
@@ -58,11 +58,11 @@ class Layout(Struct, frozen=True):
 
 
 @lru_cache(maxsize=32)
-def layout(places: tuple[Place, ...]) -> Layout:
-    """Fit the map to these offices, and move them apart unless there are more than `CODED`."""
+def lay_out_map(places: tuple[Place, ...]) -> Layout:
+    """Fit the map to these offices, and move them apart unless there are more than `MAX_OFFICES_WITH_CODES`."""
     count = len(places)
-    height = _SMALL_HEIGHT if count <= FEW else _LARGE_HEIGHT
-    margin = _MARGIN_X if count <= NAMED else _MARGIN_Y
+    height = _SMALL_HEIGHT if count <= MAX_OFFICES_ON_SMALL_MAP else _LARGE_HEIGHT
+    margin = _MARGIN_X if count <= MAX_OFFICES_WITH_LABELS else _MARGIN_Y
     longitudes = [place.longitude_udeg / 1e6 for place in places]
     latitudes = [place.latitude_udeg / 1e6 for place in places]
 
@@ -79,11 +79,11 @@ def layout(places: tuple[Place, ...]) -> Layout:
         (round(origin_x + longitude * scale, 1), round(origin_y - latitude * scale * _LATITUDE_STRETCH, 1))
         for longitude, latitude in zip(longitudes, latitudes, strict=True)
     ]
-    if count <= FEW:
+    if count <= MAX_OFFICES_ON_SMALL_MAP:
         points = _spread_apart(points, 58, height)
-    elif count <= NAMED:
+    elif count <= MAX_OFFICES_WITH_LABELS:
         points = _spread_apart(points, 44, height)
-    elif count <= CODED:
+    elif count <= MAX_OFFICES_WITH_CODES:
         points = _spread_apart(points, 30, height)
 
     origin_xs = (origin_x + degrees * scale for degrees in (-360, 0, 360))
@@ -97,7 +97,7 @@ def layout(places: tuple[Place, ...]) -> Layout:
 
 
 @cache
-def land(stride: int) -> str:
+def build_land_path(stride: int) -> str:
     """Return all land as an SVG path in degrees. Stroked with dashes `stride` apart, it appears as dots."""
     segments = []
     for latitude, longitude_ranges in _read_land_rows():
@@ -144,7 +144,7 @@ def _spread_apart(points: Sequence[XY], distance: float, height: int) -> list[XY
     return [(round(x), round(y)) for x, y in zip(xs, ys, strict=True)]
 
 
-def labels(
+def choose_label_positions(
     points: Mapping[str, XY], widths: Mapping[str, float], height: int, size: XY, link_points: Sequence[XY]
 ) -> dict[str, Label]:
     """Choose for each office the side on which its label covers the least.
@@ -194,7 +194,7 @@ def _overlap_area(first: _Box, second: _Box) -> float:
     return width * max(0, min(first[3], second[3]) - max(first[1], second[1])) if width > 0 else 0
 
 
-def arc(start: XY, end: XY, offices: Iterable[XY]) -> tuple[str, tuple[XY, ...]]:
+def build_arc(start: XY, end: XY, offices: Iterable[XY]) -> tuple[str, tuple[XY, ...]]:
     """Return the SVG path of a link, and an odd number of points along it.
 
     It is a quadratic Bézier curve that bends upwards, unless it would then cross another office.

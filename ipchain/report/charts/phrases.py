@@ -3,24 +3,24 @@
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.report.charts.svg import fitted
+from ipchain.report.charts.svg import truncate_to_fit
 from ipchain.report.data.series import Band
 from ipchain.report.page.words import Localizer
 
 _MAX_NAMED_FAULTS: Final = 8
 
 
-def entries(words: Localizer, count: int) -> str:
+def format_entry_count(words: Localizer, count: int) -> str:
     """Format a count: `1 entry`, `14 entries`."""
     return words.say("charts.entries", count=count)
 
 
-def requests(words: Localizer, count: int) -> str:
+def format_request_count(words: Localizer, count: int) -> str:
     """Format a count: `1 request`, `14 requests`."""
     return words.say("charts.requests", count=count)
 
 
-def faults(words: Localizer, bands: Sequence[Band]) -> str:
+def describe_fault_periods(words: Localizer, bands: Sequence[Band]) -> str:
     """Say when each fault was active, for a chart's note. Empty if there are no faults."""
     if not bands:
         return ""
@@ -30,18 +30,18 @@ def faults(words: Localizer, bands: Sequence[Band]) -> str:
     return words.sentences(sentence, words.say("charts.note_more_faults", count=omitted_count) if omitted_count else "")
 
 
-def thinning(words: Localizer, *, thinned: bool, slots: int) -> str:
+def describe_downsampling(words: Localizer, *, thinned: bool, slots: int) -> str:
     """Return the note on downsampling; empty if all points are drawn."""
     return words.say("charts.note_thinned", slots=slots) if thinned else ""
 
 
-def short(name: str) -> str:
+def shorten_name(name: str) -> str:
     """Shorten a user-defined name to fit into a sentence."""
-    return fitted(name, 40, 1.0)
+    return truncate_to_fit(name, 40, 1.0)
 
 
 def _describe_fault(words: Localizer, band: Band) -> str:
-    name = short(band.fault)
+    name = shorten_name(band.fault)
     since = words.time(band.since_us)
     if band.until_us is None:
         return words.say("charts.fault_to_the_end", fault=name, since=since)

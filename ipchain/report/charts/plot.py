@@ -11,26 +11,38 @@ from markupsafe import Markup
 from msgspec import Struct
 
 from ipchain.names import Micros
-from ipchain.report.charts.marks import SHAPES, class_of
-from ipchain.report.charts.scale import Linear, Scale, moment, time_step, time_ticks
-from ipchain.report.charts.svg import EMPTY, dots, element, fitted, group, line, rect, shapes, text, width_of
+from ipchain.report.charts.formatting import format_time_tick
+from ipchain.report.charts.marks import SHAPES, format_marker_class
+from ipchain.report.charts.scale import LinearScale, Scale, choose_time_step, list_time_ticks
+from ipchain.report.charts.svg import (
+    EMPTY,
+    build_dot_path,
+    build_shape_path,
+    element,
+    estimate_text_width,
+    group,
+    line,
+    rect,
+    text,
+    truncate_to_fit,
+)
 from ipchain.report.data.series import Band
 
 WIDTH: Final = 640
-LEFT: Final = 66
-RIGHT: Final = 30
+LEFT_MARGIN: Final = 66
+RIGHT_MARGIN: Final = 30
 """The margins beside a panel: wide enough for `1,000` on the left, and for half a tick label on the right."""
 
-LINE: Final = 22
+LINE_HEIGHT: Final = 22
 """Height of one line of text."""
 
-TITLE: Final = 34
+TITLE_HEIGHT: Final = 34
 """Height of the space above a panel for the title of its y axis."""
 
-AXIS: Final = 52
+AXIS_HEIGHT: Final = 52
 """Height of the x axis below a panel: its tick labels and its title."""
 
-TICK: Final = 10
+TICK_GAP: Final = 10
 """The distance from a panel to its tick labels, clear of the left axis's lowest label."""
 
 _MAX_LABEL_ROWS: Final = 3
@@ -45,36 +57,38 @@ class Panel(Struct, frozen=True):
     top: float
     bottom: float
 
-    def over_time(self, low: Micros, high: Micros) -> Linear:
+    def over_time(self, low: Micros, high: Micros) -> LinearScale:
         """Return the scale that maps this time range onto the panel's width."""
-        return Linear(low, max(high, low + 1), self.left, self.right)
+        return LinearScale(low, max(high, low + 1), self.left, self.right)
 
 
-def time_axis(panel: Panel, scale: Linear, title: str) -> Markup:
+def draw_time_axis(panel: Panel, scale: LinearScale, title: str) -> Markup:
     """Draw a time axis with round ticks, grid lines and a title."""
     low, high = int(scale.low), int(scale.high)
-    step = time_step(low, high, 5)
-    return axis_below(panel, scale, [(at_us, moment(at_us, step)) for at_us in time_ticks(low, high, 5)], title)
+    step = choose_time_step(low, high, 5)
+    return draw_x_axis(
+        panel, scale, [(at_us, format_time_tick(at_us, step)) for at_us in list_time_ticks(low, high, 5)], title
+    )
 
 
-def axis_below(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str) -> Markup:
+def draw_x_axis(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str) -> Markup:
     """Draw the x axis with its grid lines and title. A tick label that would touch the previous one is omitted."""
     parts: list[Markup] = []
     next_free_x = -float("inf")
     for value, label in ticks:
         x = scale.at(value)
         parts.append(line(x, panel.top, x, panel.bottom, "grid"))
-        half_width = width_of(label) / 2
+        half_width = estimate_text_width(label) / 2
         if x - half_width >= next_free_x and x + half_width <= WIDTH:
-            parts.append(text(x, panel.bottom + TICK, label, "tick", "middle", "under"))
+            parts.append(text(x, panel.bottom + TICK_GAP, label, "tick", "middle", "under"))
             next_free_x = x + half_width + 6
 
     parts.append(line(panel.left, panel.bottom, panel.right, panel.bottom, "axis"))
-    parts.append(text(panel.right, panel.bottom + TICK + LINE, title, "quiet", "end", "under"))
+    parts.append(text(panel.right, panel.bottom + TICK_GAP + LINE_HEIGHT, title, "quiet", "end", "under"))
     return group(parts)
 
 
-def axis_left(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str = "") -> Markup:
+def draw_y_axis(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str = "") -> Markup:
     """Draw the y axis: labelled ticks, grid lines, and a title above the panel."""
     parts: list[Markup] = []
     for value, label in ticks:
@@ -82,18 +96,18 @@ def axis_left(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], ti
         parts.append(line(panel.left, y, panel.right, y, "grid"))
         parts.append(text(panel.left - 6, y, label, "tick", "end"))
     if title:
-        parts.append(text(0, panel.top - LINE, title, "quiet"))
+        parts.append(text(0, panel.top - LINE_HEIGHT, title, "quiet"))
     return group(parts)
 
 
-class Header(Struct, frozen=True):
+class FaultLabels(Struct, frozen=True):
     """The labels of the shaded faults above a panel: their SVG and its height."""
 
     svg: Markup
     height: float
 
 
-def band_names(bands: Sequence[Band], scale: Linear, top: float) -> Header:
+def draw_fault_labels(bands: Sequence[Band], scale: LinearScale, top: float) -> FaultLabels:
     """Label each fault above its start, in up to three rows. A label that does not fit is omitted.
 
     A chart's note says when the faults were active, so the name still appears there.
@@ -104,18 +118,18 @@ def band_names(bands: Sequence[Band], scale: Linear, top: float) -> Header:
     for band in bands:
         if _is_out_of_range(band, scale):
             continue
-        name = fitted(band.fault, (scale.stop - scale.start) / 2)
-        x = min(scale.at(band.since_us), WIDTH - width_of(name))
+        name = truncate_to_fit(band.fault, (scale.stop - scale.start) / 2)
+        x = min(scale.at(band.since_us), WIDTH - estimate_text_width(name))
         row = next((row for row in range(_MAX_LABEL_ROWS) if row_ends[row] <= x), None)
         if row is None or not name:
             continue
-        row_ends[row] = x + width_of(name) + 10
+        row_ends[row] = x + estimate_text_width(name) + 10
         rows_used = max(rows_used, row + 1)
-        parts.append(text(x, top + row * LINE + LINE / 2, name, "fault"))
-    return Header(group(parts) if parts else EMPTY, rows_used * LINE)
+        parts.append(text(x, top + row * LINE_HEIGHT + LINE_HEIGHT / 2, name, "fault"))
+    return FaultLabels(group(parts) if parts else EMPTY, rows_used * LINE_HEIGHT)
 
 
-def shading(bands: Sequence[Band], scale: Linear, top: float, bottom: float) -> Markup:
+def draw_fault_shading(bands: Sequence[Band], scale: LinearScale, top: float, bottom: float) -> Markup:
     """Shade the period of each fault, with edges so that it is also visible without colour."""
     parts: list[Markup] = []
     for band in bands:
@@ -130,44 +144,48 @@ def shading(bands: Sequence[Band], scale: Linear, top: float, bottom: float) -> 
     return group(parts) if parts else EMPTY
 
 
-def _is_out_of_range(band: Band, scale: Linear) -> bool:
+def _is_out_of_range(band: Band, scale: LinearScale) -> bool:
     return band.since_us > scale.high or (band.until_us is not None and band.until_us < scale.low)
 
 
-Sample = Callable[[float, float], Markup]
+LegendSwatch = Callable[[float, float], Markup]
 """Draws a legend's swatch, 24 units wide, given its left edge and its vertical centre."""
 
 
-def legend(entries: Sequence[tuple[Sample, str]], top: float) -> tuple[Markup, float]:
+def draw_legend(entries: Sequence[tuple[LegendSwatch, str]], top: float) -> tuple[Markup, float]:
     """Draw swatches with their names, on as many lines as needed. Return the SVG and its height."""
     parts: list[Markup] = []
     x, y = 0.0, top
     for draw_swatch, name in entries:
-        width = _SWATCH_WIDTH + width_of(name) + 14
+        width = _SWATCH_WIDTH + estimate_text_width(name) + 14
         if x and x + width > WIDTH:
-            x, y = 0.0, y + LINE
-        middle = y + LINE / 2
-        parts.extend((draw_swatch(x, middle), text(x + _SWATCH_WIDTH, middle, fitted(name, WIDTH - _SWATCH_WIDTH))))
+            x, y = 0.0, y + LINE_HEIGHT
+        middle = y + LINE_HEIGHT / 2
+        parts.extend(
+            (draw_swatch(x, middle), text(x + _SWATCH_WIDTH, middle, truncate_to_fit(name, WIDTH - _SWATCH_WIDTH)))
+        )
         x += width
-    height = y + LINE - top if entries else 0.0
+    height = y + LINE_HEIGHT - top if entries else 0.0
     return group(parts), height
 
 
-def line_sample(class_: str) -> Sample:
+def make_line_swatch(class_: str) -> LegendSwatch:
     """Return a swatch that shows a line of this CSS class."""
     return lambda x, y: line(x, y, x + 24, y, class_)
 
 
-def shape_sample(shape: str, colour: str) -> Sample:
+def make_shape_swatch(shape: str, colour: str) -> LegendSwatch:
     """Return a swatch that shows one marker of this shape."""
-    return lambda x, y: element("path", d=shapes([(x + 12, y)], SHAPES[shape]), class_=class_of(shape, colour))
+    return lambda x, y: element(
+        "path", d=build_shape_path([(x + 12, y)], SHAPES[shape]), class_=format_marker_class(shape, colour)
+    )
 
 
-def dot_sample(colour: str) -> Sample:
+def make_dot_swatch(colour: str) -> LegendSwatch:
     """Return a swatch that shows one dot of a scatter plot."""
-    return lambda x, y: element("path", d=dots([(x + 12, y)]), class_=f"dots {colour}")
+    return lambda x, y: element("path", d=build_dot_path([(x + 12, y)]), class_=f"dots {colour}")
 
 
-def box_sample(class_: str) -> Sample:
+def make_box_swatch(class_: str) -> LegendSwatch:
     """Return a swatch that shows a bar of this CSS class."""
     return lambda x, y: rect(x, y - 6, 24, 12, class_)

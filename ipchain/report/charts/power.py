@@ -10,13 +10,23 @@ from typing import Final
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.report.charts.plot import AXIS, LEFT, LINE, WIDTH, Panel, axis_below, box_sample, legend
-from ipchain.report.charts.scale import Linear, counting_ticks, plain
-from ipchain.report.charts.svg import drawing, fitted, group, rect, text, width_of
+from ipchain.report.charts.formatting import format_number_tick
+from ipchain.report.charts.plot import (
+    AXIS_HEIGHT,
+    LEFT_MARGIN,
+    LINE_HEIGHT,
+    WIDTH,
+    Panel,
+    draw_legend,
+    draw_x_axis,
+    make_box_swatch,
+)
+from ipchain.report.charts.scale import LinearScale, list_count_ticks
+from ipchain.report.charts.svg import build_svg, estimate_text_width, group, rect, text, truncate_to_fit
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
-ROWS: Final = 24
+MAX_ROWS: Final = 24
 """The most offices to draw; the most powerful are chosen. The table lists all."""
 
 _ROW_HEIGHT: Final = 42
@@ -43,13 +53,13 @@ class OfficePower(Struct, frozen=True):
         return self.banzhaf - self.share
 
 
-def power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Localizer) -> Figure:
+def draw_power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Localizer) -> Figure:
     """Chart three bars for each office. `offices` must not be empty, and is in the voting body's order."""
     finding = _summarise(offices, words)
     visible_offices = offices
     note = ""
-    if len(offices) > ROWS:
-        visible_offices = sorted(offices, key=lambda power: -power.banzhaf)[:ROWS]
+    if len(offices) > MAX_ROWS:
+        visible_offices = sorted(offices, key=lambda power: -power.banzhaf)[:MAX_ROWS]
         note = words.say("charts.note_strongest", shown=len(visible_offices), of=len(offices))
 
     head = ("charts.office", "charts.power_share", "charts.power_banzhaf", "charts.power_shapley")
@@ -58,7 +68,7 @@ def power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Loca
         for power in offices
     )
     table = Table(tuple(words.say(key) for key in head), rows)
-    svg = drawing(id_, title, finding, *_draw_bars(visible_offices, words))
+    svg = build_svg(id_, title, finding, *_draw_bars(visible_offices, words))
     return Figure(id_, title, finding, svg, table, note)
 
 
@@ -76,25 +86,27 @@ def _summarise(offices: Sequence[OfficePower], words: Localizer) -> str:
 
 def _draw_bars(offices: Sequence[OfficePower], words: Localizer) -> tuple[tuple[int, float], Markup]:
     highest = max(float(max(power.share, power.banzhaf, power.shapley_shubik)) for power in offices)
-    ticks = counting_ticks(100 * highest, 4)
+    ticks = list_count_ticks(100 * highest, 4)
 
     # Names that do not fit beside their bars go above them.
-    has_names_above = any(width_of(power.office) > LEFT - 8 for power in offices)
-    name_height = LINE if has_names_above else 0
+    has_names_above = any(estimate_text_width(power.office) > LEFT_MARGIN - 8 for power in offices)
+    name_height = LINE_HEIGHT if has_names_above else 0
     row_height = _ROW_HEIGHT + name_height
-    panel = Panel(0 if has_names_above else LEFT, WIDTH - 66, 4, 4 + row_height * len(offices))
-    scale = Linear(0, ticks[-1], panel.left, panel.right)
+    panel = Panel(0 if has_names_above else LEFT_MARGIN, WIDTH - 66, 4, 4 + row_height * len(offices))
+    scale = LinearScale(0, ticks[-1], panel.left, panel.right)
 
-    parts = [axis_below(panel, scale, [(tick, plain(tick)) for tick in ticks], words.say("charts.per_cent"))]
+    parts = [
+        draw_x_axis(panel, scale, [(tick, format_number_tick(tick)) for tick in ticks], words.say("charts.per_cent"))
+    ]
     for row, power in enumerate(offices):
         top = panel.top + row_height * row + name_height
         name_y = top - name_height / 2 + 2 if has_names_above else top + _ROW_HEIGHT / 2
-        parts.append(text(0, name_y, fitted(power.office, WIDTH), "name"))
+        parts.append(text(0, name_y, truncate_to_fit(power.office, WIDTH), "name"))
         for index, (attribute, class_, _) in enumerate(_BARS):
             percent = 100 * float(getattr(power, attribute))
             parts.append(rect(panel.left, top + 4 + 11 * index, scale.at(percent) - panel.left, 10, class_))
         parts.append(text(WIDTH, top + _ROW_HEIGHT / 2, words.share(power.banzhaf), "value", "end"))
 
-    legend_entries = [(box_sample(class_), words.say(key)) for _, class_, key in _BARS]
-    legend_svg, legend_height = legend(legend_entries, panel.bottom + AXIS + 4)
-    return (WIDTH, panel.bottom + AXIS + 4 + legend_height), group([*parts, legend_svg])
+    legend_entries = [(make_box_swatch(class_), words.say(key)) for _, class_, key in _BARS]
+    legend_svg, legend_height = draw_legend(legend_entries, panel.bottom + AXIS_HEIGHT + 4)
+    return (WIDTH, panel.bottom + AXIS_HEIGHT + 4 + legend_height), group([*parts, legend_svg])

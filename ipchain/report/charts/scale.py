@@ -10,13 +10,9 @@ from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
-from ipchain.report.charts.formatting import exactly as exactly  # noqa: PLC0414 - moved
-from ipchain.report.charts.formatting import floor_log10
-from ipchain.report.charts.formatting import milliseconds as milliseconds  # noqa: PLC0414 - moved
-from ipchain.report.charts.formatting import moment as moment  # noqa: PLC0414 - moved
-from ipchain.report.charts.formatting import plain as plain  # noqa: PLC0414 - moved
-from ipchain.report.charts.formatting import rounded as rounded  # noqa: PLC0414 - moved
-from ipchain.report.charts.formatting import span as span  # noqa: PLC0414 - moved
+from ipchain.report.charts.formatting import (
+    floor_log10,
+)
 
 _NICE_BELOW_1000: Final = (1, 2, 5, 10, 20, 50, 100, 200, 500)
 _TIME_STEPS: Final[tuple[Micros, ...]] = (
@@ -29,7 +25,7 @@ _TIME_STEPS: Final[tuple[Micros, ...]] = (
 """The possible distances between the ticks of a time axis, in ascending order."""
 
 
-class Linear(Struct, frozen=True):
+class LinearScale(Struct, frozen=True):
     """A linear scale from the values `low`..`high` to the coordinates `start`..`stop`.
 
     It requires low < high. The coordinates may decrease, as they do on a y axis.
@@ -50,7 +46,7 @@ class Linear(Struct, frozen=True):
         return self.start + (clamped - self.low) / (self.high - self.low) * (self.stop - self.start)
 
 
-class Log(Struct, frozen=True):
+class LogScale(Struct, frozen=True):
     """A logarithmic scale from the values `low`..`high` to the coordinates `start`..`stop`; 0 < low < high."""
 
     low: float
@@ -68,10 +64,10 @@ class Log(Struct, frozen=True):
         return self.start + log10(clamped / self.low) / log10(self.high / self.low) * (self.stop - self.start)
 
 
-Scale = Linear | Log
+Scale = LinearScale | LogScale
 
 
-def round_up(value: float) -> float:
+def round_up_to_nice(value: float) -> float:
     """Return the smallest nice number (... 0.2, 0.5, 1, 2, 5, 10 ...) not below the value; 1 if it is not positive."""
     if value <= 0:
         return 1
@@ -79,21 +75,21 @@ def round_up(value: float) -> float:
     return next(factor * power for factor in (1.0, 2.0, 5.0, 10.0) if factor * power >= value)
 
 
-def counting_ticks(high: float, max_steps: int) -> tuple[float, ...]:
+def list_count_ticks(high: float, max_steps: int) -> tuple[float, ...]:
     """Return ticks for counts and shares: from 0, in at most `max_steps` nice steps, until `high` is covered."""
-    step = round_up(high / max_steps)
+    step = round_up_to_nice(high / max_steps)
     step_count = -int(-high // step)  # rounded up
     return tuple(step * index for index in range(step_count + 1))
 
 
-def time_ticks(low: Micros, high: Micros, max_steps: int) -> tuple[Micros, ...]:
+def list_time_ticks(low: Micros, high: Micros, max_steps: int) -> tuple[Micros, ...]:
     """Return the round times between `low` and `high`, at most `max_steps` + 1 of them."""
-    step = time_step(low, high, max_steps)
+    step = choose_time_step(low, high, max_steps)
     first_tick = -(-low // step) * step  # `low`, rounded up to a multiple of the step
     return tuple(range(first_tick, high + 1, step))
 
 
-def time_step(low: Micros, high: Micros, max_steps: int) -> Micros:
+def choose_time_step(low: Micros, high: Micros, max_steps: int) -> Micros:
     """Return the smallest round duration that covers the range in `max_steps` steps, or else the largest one."""
     for step in _TIME_STEPS:
         if high - low <= step * max_steps:
@@ -109,7 +105,7 @@ class LogRange(Struct, frozen=True):
     ticks: tuple[int, ...]
 
 
-def log_range(low: int, high: int) -> LogRange:
+def choose_log_range(low: int, high: int) -> LogRange:
     """Widen `low`..`high` to nice numbers, and choose the ticks. Requires 1 <= low <= high.
 
     Every nice number in the range gets a tick. In a range of more than two decades, only the powers of ten do.

@@ -12,10 +12,32 @@ from markupsafe import Markup
 from msgspec import Struct
 
 from ipchain.report.charts.ecdf import series_class
-from ipchain.report.charts.marks import SHAPES, class_of
-from ipchain.report.charts.plot import AXIS, RIGHT, TITLE, WIDTH, Panel, axis_below, axis_left, legend, shape_sample
-from ipchain.report.charts.scale import Linear, Log, Scale, round_up, rounded
-from ipchain.report.charts.svg import PHONE, XY, broken_line, drawing, element, fitted, line, shapes, text, width_of
+from ipchain.report.charts.formatting import format_rounded_amount
+from ipchain.report.charts.marks import SHAPES, format_marker_class
+from ipchain.report.charts.plot import (
+    AXIS_HEIGHT,
+    RIGHT_MARGIN,
+    TITLE_HEIGHT,
+    WIDTH,
+    Panel,
+    draw_legend,
+    draw_x_axis,
+    draw_y_axis,
+    make_shape_swatch,
+)
+from ipchain.report.charts.scale import LinearScale, LogScale, Scale, round_up_to_nice
+from ipchain.report.charts.svg import (
+    PHONE_FONT_SIZE,
+    XY,
+    build_polyline_path,
+    build_shape_path,
+    build_svg,
+    element,
+    estimate_text_width,
+    line,
+    text,
+    truncate_to_fit,
+)
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
@@ -60,7 +82,7 @@ class Point(Struct, frozen=True):
     has_failed: bool = False
 
 
-def scatter(
+def draw_scatter(
     id_: str, title: str, x: Dimension, y: Dimension, lines: Mapping[str, Sequence[Point]], along: str, words: Localizer
 ) -> Figure:
     """Plot at least one point, joining those of each line in order. `along` names the parameter that varies."""
@@ -70,14 +92,14 @@ def scatter(
 
     # The left margin depends on the tick labels, so the y axis is built once just to measure them.
     _, y_ticks = _build_axis(y, y_ranges, 0, 1, words)
-    left = 12 + max(width_of(label) for _, label in y_ticks)
-    panel = Panel(left, WIDTH - RIGHT, TITLE, TITLE + _HEIGHT)
+    left = 12 + max(estimate_text_width(label) for _, label in y_ticks)
+    panel = Panel(left, WIDTH - RIGHT_MARGIN, TITLE_HEIGHT, TITLE_HEIGHT + _HEIGHT)
     x_scale, x_ticks = _build_axis(x, x_ranges, panel.left, panel.right, words)
     y_scale, y_ticks = _build_axis(y, y_ranges, panel.bottom, panel.top, words)
 
     parts = [
-        axis_left(panel, y_scale, y_ticks, fitted(y.name, WIDTH)),
-        axis_below(panel, x_scale, x_ticks, fitted(x.name, panel.right)),
+        draw_y_axis(panel, y_scale, y_ticks, truncate_to_fit(y.name, WIDTH)),
+        draw_x_axis(panel, x_scale, x_ticks, truncate_to_fit(x.name, panel.right)),
     ]
     styles = list(zip(cycle(_SHAPES), map(series_class, range(len(lines)))))
     for (shape, colour), line_points in zip(styles, lines.values(), strict=True):
@@ -87,14 +109,20 @@ def scatter(
         parts += _draw_labels(labels, panel)
 
     legend_entries = [
-        (shape_sample(*style), _shorten_for_legend(name)) for style, name in zip(styles, lines, strict=True) if name
+        (make_shape_swatch(*style), _shorten_for_legend(name))
+        for style, name in zip(styles, lines, strict=True)
+        if name
     ]
     if any(point.has_failed for point in points):
-        legend_entries.append((shape_sample("cross", "s7"), words.say("charts.scatter_failed")))
-    legend_svg, legend_height = legend(legend_entries, panel.bottom + AXIS)
+        legend_entries.append((make_shape_swatch("cross", "s7"), words.say("charts.scatter_failed")))
+    legend_svg, legend_height = draw_legend(legend_entries, panel.bottom + AXIS_HEIGHT)
 
     rows = [
-        (point.name, rounded(words, point.x.mean, x.unit, 3), rounded(words, point.y.mean, y.unit, 3))
+        (
+            point.name,
+            format_rounded_amount(words, point.x.mean, x.unit, 3),
+            format_rounded_amount(words, point.y.mean, y.unit, 3),
+        )
         for point in points
     ]
     rightmost = max(range(len(points)), key=lambda index: points[index].x.mean)
@@ -103,19 +131,19 @@ def scatter(
     note = words.sentences(
         words.say("charts.scatter_note"),
         words.say("charts.scatter_along", axis=along) if along else "",
-        words.say("charts.scatter_log") if isinstance(y_scale, Log) else "",
+        words.say("charts.scatter_log") if isinstance(y_scale, LogScale) else "",
     )
-    svg = drawing(id_, title, finding, (WIDTH, panel.bottom + AXIS + legend_height), *parts, legend_svg)
+    svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT + legend_height), *parts, legend_svg)
     return Figure(id_, title, finding, svg, Table((words.say("charts.cell"), x.name, y.name), rows), note)
 
 
 def _shorten_for_legend(name: str) -> str:
     """Shorten a name that is too long for the legend, keeping the beginning of each of its parts."""
-    max_width = WIDTH - 2 * RIGHT
-    if width_of(name) <= max_width:
+    max_width = WIDTH - 2 * RIGHT_MARGIN
+    if estimate_text_width(name) <= max_width:
         return name
     parts = name.split(" · ")
-    return " · ".join(fitted(part, max_width / len(parts) - PHONE) for part in parts)
+    return " · ".join(truncate_to_fit(part, max_width / len(parts) - PHONE_FONT_SIZE) for part in parts)
 
 
 def _build_axis(
@@ -128,44 +156,49 @@ def _build_axis(
         first = floor(log10(min(end for end in ends if end > 0)))
         last = max(ceil(log10(max(ends))), first + 1)
         ticks = [10.0**power for power in range(first, last + 1, ceil((last - first) / (2 * _TICK_STEPS)))]
-        scale = Log(10.0**first, 10.0**last, start, stop)
+        scale = LogScale(10.0**first, 10.0**last, start, stop)
     else:
         low = min(0, *(range_.mean for range_ in ranges))
         high = max(0, *ends)
-        step = round_up((high - low) / _TICK_STEPS)
+        step = round_up_to_nice((high - low) / _TICK_STEPS)
         first = floor(low / step)
         ticks = [step * multiple for multiple in range(first, max(ceil(high / step), first + 1) + 1)]
-        scale = Linear(ticks[0], ticks[-1], start, stop)
-    return scale, [(tick, rounded(words, tick, dimension.unit, 3, has_zeros=False)) for tick in ticks]
+        scale = LinearScale(ticks[0], ticks[-1], start, stop)
+    return scale, [(tick, format_rounded_amount(words, tick, dimension.unit, 3, has_zeros=False)) for tick in ticks]
 
 
 def _draw_series(points: Sequence[Point], x_scale: Scale, y_scale: Scale, shape: str, colour: str) -> Iterator[Markup]:
     """Draw one line with its intervals and markers, and a cross on each failed cell."""
     positions = [(x_scale.at(point.x.mean), y_scale.at(point.y.mean)) for point in points]
-    yield element("path", d=broken_line(positions), class_=f"line {colour}")
+    yield element("path", d=build_polyline_path(positions), class_=f"line {colour}")
     for point, (x, y) in zip(points, positions, strict=True):
         left, right = map(x_scale.at, point.x.ends)
         bottom, top = map(y_scale.at, point.y.ends)
         yield line(left, y, right, y, f"interval {colour}") + line(x, bottom, x, top, f"interval {colour}")
-    yield element("path", d=shapes(positions, SHAPES[shape]), class_=class_of(shape, colour))
+    yield element("path", d=build_shape_path(positions, SHAPES[shape]), class_=format_marker_class(shape, colour))
     if failed := [position for point, position in zip(points, positions, strict=True) if point.has_failed]:
-        yield element("path", d=shapes(failed, "m-7-7l14 14m0-14l-14 14"), class_="stroked s7")
+        yield element("path", d=build_shape_path(failed, "m-7-7l14 14m0-14l-14 14"), class_="stroked s7")
 
 
 def _draw_labels(labels: Sequence[tuple[str, XY]], panel: Panel) -> Iterator[Markup]:
     """Put each label at the first corner of its point where it covers nothing. Close points share an equal label."""
     occupied: list[_Box] = [(x - 4, y - 4, x + 4, y + 4) for _, (x, y) in labels]
     for index, (label, (x, y)) in enumerate(labels):
-        if any(earlier == label and dist(position, (x, y)) < PHONE / 2 for earlier, position in labels[:index]):
+        if any(
+            earlier == label and dist(position, (x, y)) < PHONE_FONT_SIZE / 2 for earlier, position in labels[:index]
+        ):
             continue
-        short_label = fitted(label, _MAX_LABEL_WIDTH)
+        short_label = truncate_to_fit(label, _MAX_LABEL_WIDTH)
         if not short_label:
             continue
 
-        width = width_of(short_label)
-        for top, left in product((y - 5 - PHONE, y + 5), (x - 5 - width, x + 5)):
-            box = (left, top, left + width, top + PHONE)
-            is_inside = panel.left <= left <= WIDTH - width and panel.top - PHONE / 2 <= top <= panel.bottom - PHONE
+        width = estimate_text_width(short_label)
+        for top, left in product((y - 5 - PHONE_FONT_SIZE, y + 5), (x - 5 - width, x + 5)):
+            box = (left, top, left + width, top + PHONE_FONT_SIZE)
+            is_inside = (
+                panel.left <= left <= WIDTH - width
+                and panel.top - PHONE_FONT_SIZE / 2 <= top <= panel.bottom - PHONE_FONT_SIZE
+            )
             if is_inside and not any(_boxes_overlap(box, occupied_box) for occupied_box in occupied):
                 occupied.append(box)
                 yield _draw_label(short_label, x, y, is_right=left > x, is_above=top < y)

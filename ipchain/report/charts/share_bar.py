@@ -7,12 +7,12 @@ from markupsafe import Markup
 from msgspec import Struct
 
 from ipchain.report.charts.ecdf import series_class
-from ipchain.report.charts.plot import WIDTH, box_sample, legend
-from ipchain.report.charts.svg import drawing, group, line, rect, text, width_of
+from ipchain.report.charts.plot import WIDTH, draw_legend, make_box_swatch
+from ipchain.report.charts.svg import build_svg, estimate_text_width, group, line, rect, text
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
-LEAST: Final = 0.005
+MIN_LEGEND_SHARE: Final = 0.005
 """Portions below this share of the total are drawn, but named only in the table."""
 
 _HEIGHT = 40
@@ -26,7 +26,7 @@ class Portion(Struct, frozen=True):
     says: str
 
 
-def share_bar(id_: str, title: str, portions: Sequence[Portion], words: Localizer) -> Figure:
+def draw_share_bar(id_: str, title: str, portions: Sequence[Portion], words: Localizer) -> Figure:
     """Chart the portions as one stacked bar, the largest first. Their total must be positive."""
     largest_first = sorted(portions, key=lambda portion: -portion.amount)
     total = max(1, sum(portion.amount for portion in portions))
@@ -45,7 +45,7 @@ def share_bar(id_: str, title: str, portions: Sequence[Portion], words: Localize
         (words.say("charts.whose"), words.say("charts.amount"), words.say("charts.share")),
         tuple((portion.name, portion.says, words.share(portion.amount / total)) for portion in largest_first),
     )
-    return Figure(id_, title, finding, drawing(id_, title, finding, *_draw_bar(largest_first, total)), table)
+    return Figure(id_, title, finding, build_svg(id_, title, finding, *_draw_bar(largest_first, total)), table)
 
 
 def _count_for_majority(largest_first: Sequence[Portion], total: int) -> int:
@@ -69,11 +69,11 @@ def _draw_bar(portions: Sequence[Portion], total: int) -> tuple[tuple[int, float
         parts.append(rect(x, 4, width, _HEIGHT, f"fill {series_class(index)}"))
         # A gap in the background colour separates neighbours with similar colours.
         parts.append(line(x + width, 4, x + width, 4 + _HEIGHT, "gap"))
-        if width_of(portion.name) + 12 <= width:
+        if estimate_text_width(portion.name) + 12 <= width:
             parts.append(text(x + width / 2, 4 + _HEIGHT / 2, portion.name, "inside", "middle"))
-        if portion.amount >= LEAST * total:
-            legend_entries.append((box_sample(f"fill {series_class(index)}"), portion.name))
+        if portion.amount >= MIN_LEGEND_SHARE * total:
+            legend_entries.append((make_box_swatch(f"fill {series_class(index)}"), portion.name))
         x += width
 
-    legend_svg, legend_height = legend(legend_entries, _HEIGHT + 12)
+    legend_svg, legend_height = draw_legend(legend_entries, _HEIGHT + 12)
     return (WIDTH, _HEIGHT + 12 + legend_height), group([*parts, legend_svg])

@@ -11,10 +11,17 @@ from itertools import pairwise
 from markupsafe import Markup
 from msgspec import json
 
-from ipchain.report.charts.marks import SHAPES, class_of
-from ipchain.report.charts.message_families import FAMILIES, GOES_ON, MARK_BY_ID, MARKS, STOPS, family_of
-from ipchain.report.charts.plot import AXIS, LINE, TICK, WIDTH
-from ipchain.report.charts.space_time import FATES, ID, frame, head_height
+from ipchain.report.charts.marks import SHAPES, format_marker_class
+from ipchain.report.charts.message_families import (
+    FAMILIES,
+    MARK_BY_ID,
+    MARKS,
+    RESUME_MARKS,
+    STOP_MARKS,
+    find_family_index,
+)
+from ipchain.report.charts.plot import AXIS_HEIGHT, LINE_HEIGHT, TICK_GAP, WIDTH
+from ipchain.report.charts.space_time import FATE_KEYS, SPACE_TIME_FIGURE_ID, lay_out_lanes, measure_header_height
 from ipchain.report.data.messages import LOST_AT_ONCE, Messages
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.visible_text import escape_controls
@@ -22,18 +29,18 @@ from ipchain.sentences.visible_text import escape_controls
 _ESCAPES = {ord("<"): "\\u003c", ord(">"): "\\u003e", ord("&"): "\\u0026"}
 
 
-def space_time_data(run: Messages, words: Localizer) -> Markup:
+def encode_space_time_data(run: Messages, words: Localizer) -> Markup:
     """Encode the diagram's data, layout and labels. Times are in microseconds."""
     mark_indices = {mark.id: index for index, mark in enumerate(MARKS)}
-    layout = frame(run, head_height(run))
+    layout = lay_out_lanes(run, measure_header_height(run))
     document = {
-        "figure": ID,
+        "figure": SPACE_TIME_FIGURE_ID,
         "offices": [escape_controls(office) for office in run.offices],
-        "kinds": [[escape_controls(kind), family_of(kind)] for kind in run.kinds],
+        "kinds": [[escape_controls(kind), find_family_index(kind)] for kind in run.kinds],
         "families": [[f"s{family.series}", words.say(family.key)] for family in FAMILIES],
         "marks": _encode_mark_kinds(words),
-        "stops": [mark_indices[mark_id] for mark_id in STOPS],
-        "goesOn": sorted(mark_indices[mark_id] for mark_id in GOES_ON),
+        "stops": [mark_indices[mark_id] for mark_id in STOP_MARKS],
+        "goesOn": sorted(mark_indices[mark_id] for mark_id in RESUME_MARKS),
         "messages": _encode_messages(run),
         "events": _encode_events(run, mark_indices, words),
         "bands": [[escape_controls(band.fault), band.since_us, band.until_us] for band in run.bands],
@@ -42,14 +49,14 @@ def space_time_data(run: Messages, words: Localizer) -> Markup:
         "until": run.until_us,
         "first": run.first,
         "width": WIDTH,
-        "line": LINE,
-        "axis": AXIS,
-        "tick": TICK,
+        "line": LINE_HEIGHT,
+        "axis": AXIS_HEIGHT,
+        "tick": TICK_GAP,
         "left": layout.panel.left,
         "right": layout.panel.right,
         "top": layout.panel.top,
         "bottom": layout.panel.bottom,
-        "fates": [words.say(key) if key == FATES[LOST_AT_ONCE] else words.say(key, at="{0}") for key in FATES],
+        "fates": [words.say(key) if key == FATE_KEYS[LOST_AT_ONCE] else words.say(key, at="{0}") for key in FATE_KEYS],
         "words": _localize_controls(words),
     }
     return Markup(json.encode(document).decode().translate(_ESCAPES))  # noqa: S704 - no markup is left in it
@@ -59,7 +66,7 @@ def _encode_mark_kinds(words: Localizer) -> list[list[str]]:
     """Encode each kind of mark as [shape, CSS class, name, sentence with numbered placeholders]."""
     rows = []
     for mark in MARKS:
-        css_class = class_of(mark.shape, f"s{mark.series}")
+        css_class = format_marker_class(mark.shape, f"s{mark.series}")
         placeholders = {fact: f"{{{index}}}" for index, fact in enumerate(mark.facts)}
         rows.append([SHAPES[mark.shape], css_class, words.say(mark.name), words.say(mark.tells, **placeholders)])
     return rows
@@ -74,7 +81,7 @@ def _encode_messages(run: Messages) -> list[int]:
 
     values: list[int] = []
     for delta_us, sender, receiver, kind, fate, delay_us in rows:
-        packed_fields = ((kind * office_count + sender) * office_count + receiver) * len(FATES) + fate
+        packed_fields = ((kind * office_count + sender) * office_count + receiver) * len(FATE_KEYS) + fate
         values += (delta_us, packed_fields, delay_us)
     return values
 

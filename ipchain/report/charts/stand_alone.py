@@ -13,7 +13,7 @@ from typing import Final
 from markupsafe import Markup
 
 from ipchain.errors import InvariantViolation
-from ipchain.report.charts.svg import element, rect, text, wrapped
+from ipchain.report.charts.svg import element, rect, text, wrap_to_fit
 
 _MARGIN: Final = 12
 _LINE_HEIGHT: Final = 17
@@ -23,7 +23,7 @@ _DRAWING: Final = re.compile(r'<svg[^>]* viewBox="0 0 (\S+) ([^"]+)"[^>]*>(.*)</
 _ELEMENT: Final = re.compile(r"<(text|path|rect|circle|line)\b([^>]*?)(/?)>")
 
 
-def stand_alone(drawing: Markup, title: str, notes: Sequence[str]) -> bytes:
+def export_standalone_svg(drawing: Markup, title: str, notes: Sequence[str]) -> bytes:
     """Return the SVG file in UTF-8 and in print colours, with the title above the drawing and the notes below it."""
     match = _DRAWING.fullmatch(drawing)
     if match is None:
@@ -31,8 +31,8 @@ def stand_alone(drawing: Markup, title: str, notes: Sequence[str]) -> bytes:
     drawing_width, drawing_height, content = match.groups()
 
     text_width = max(float(drawing_width), _MIN_WIDTH)
-    title_lines = wrapped(title, text_width)
-    note_lines = [line for note in notes for line in wrapped(note, text_width)]
+    title_lines = wrap_to_fit(title, text_width)
+    note_lines = [line for note in notes for line in wrap_to_fit(note, text_width)]
     top = 2 * _MARGIN + _LINE_HEIGHT * len(title_lines)
     bottom = top + float(drawing_height)
     width = text_width + 2 * _MARGIN

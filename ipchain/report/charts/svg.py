@@ -18,38 +18,38 @@ from markupsafe import Markup, escape
 
 from ipchain.sentences.visible_text import escape_controls
 
-DESKTOP: Final = 12.0
+DESKTOP_FONT_SIZE: Final = 12.0
 """The font size on a wide page, in units of the drawing."""
 
-PHONE: Final = 18.0
+PHONE_FONT_SIZE: Final = 18.0
 """The font size on a phone."""
 
 _WIDE_CHARACTER_CLASSES: Final = frozenset("WF")
 _NARROW_LETTERS: Final = frozenset("iljtfrI.,:;'|!()[] -1")
 
 
-def width_of(label: str, size: float = PHONE) -> float:
+def estimate_text_width(label: str, size: float = PHONE_FONT_SIZE) -> float:
     """Estimate the width of a text at this font size, in units of the drawing."""
     return size * sum(_estimate_em_width(letter) for letter in label)
 
 
-def fitted(label: str, max_width: float, size: float = PHONE) -> str:
+def truncate_to_fit(label: str, max_width: float, size: float = PHONE_FONT_SIZE) -> str:
     """Shorten a text with an ellipsis until it fits. Return an empty string if not even one letter does."""
-    if width_of(label, size) <= max_width:
+    if estimate_text_width(label, size) <= max_width:
         return label
     for length in range(len(label) - 1, 0, -1):
         shortened = label[:length].rstrip() + "…"
-        if width_of(shortened, size) <= max_width:
+        if estimate_text_width(shortened, size) <= max_width:
             return shortened
     return ""
 
 
-def wrapped(paragraph: str, max_width: float, size: float = DESKTOP) -> list[str]:
+def wrap_to_fit(paragraph: str, max_width: float, size: float = DESKTOP_FONT_SIZE) -> list[str]:
     """Break a text into lines that fit. Lines break between words, and also within long words and Chinese text."""
     lines = [""]
     line_width = 0.0
     for word in re.findall(r" ?(?:[!-\u2e7f]{1,24}|[^ ])", paragraph):
-        word_width = width_of(word, size)
+        word_width = estimate_text_width(word, size)
         if lines[-1] and line_width + word_width > max_width:
             lines.append("")
             line_width = 0
@@ -91,13 +91,15 @@ def element(tag: str, *content: Markup, **attributes: str | float | None) -> Mar
 
 
 Anchor = Literal["start", "middle", "end"]
-Sits = Literal["on", "at", "under"]
+VerticalAlignment = Literal["on", "at", "under"]
 """Vertical alignment of a text at any font size: above its y, centred on it, or below it."""
 
-_BASELINES: Final[dict[Sits, str | None]] = {"on": None, "at": "central", "under": "hanging"}
+_BASELINES: Final[dict[VerticalAlignment, str | None]] = {"on": None, "at": "central", "under": "hanging"}
 
 
-def text(x: float, y: float, label: str, class_: str = "", anchor: Anchor = "start", sits: Sits = "at") -> Markup:
+def text(
+    x: float, y: float, label: str, class_: str = "", anchor: Anchor = "start", sits: VerticalAlignment = "at"
+) -> Markup:
     """Draw one line of text. Control characters and direction marks are made visible."""
     return element(
         "text",
@@ -112,7 +114,11 @@ def text(x: float, y: float, label: str, class_: str = "", anchor: Anchor = "sta
 
 def line(x1: float, y1: float, x2: float, y2: float, class_: str) -> Markup:
     """Draw a straight line."""
-    return element("path", d=f"M{number(x1)} {number(y1)}L{number(x2)} {number(y2)}", class_=class_)
+    return element(
+        "path",
+        d=f"M{format_coordinate(x1)} {format_coordinate(y1)}L{format_coordinate(x2)} {format_coordinate(y2)}",
+        class_=class_,
+    )
 
 
 def rect(x: float, y: float, width: float, height: float, class_: str) -> Markup:
@@ -125,7 +131,7 @@ def group(content: Iterable[Markup], class_: str | None = None) -> Markup:
     return element("g", *content, class_=class_)
 
 
-def drawing(id_: str, title: str, description: str, size: tuple[int, float], *content: Markup) -> Markup:
+def build_svg(id_: str, title: str, description: str, size: tuple[int, float], *content: Markup) -> Markup:
     """Build the root `svg` element. It scales with its container; screen readers get its title and description."""
     width, height = size[0], size[1] + _BOTTOM_MARGIN
     title_id = f"{id_}-drawing-title"
@@ -136,7 +142,7 @@ def drawing(id_: str, title: str, description: str, size: tuple[int, float], *co
         element("desc", escape(escape_controls(description)), id=description_id),
         *content,
         xmlns="http://www.w3.org/2000/svg",
-        viewBox=f"0 0 {width} {number(height)}",
+        viewBox=f"0 0 {width} {format_coordinate(height)}",
         width=width,
         height=height,
         class_="drawing",
@@ -146,17 +152,17 @@ def drawing(id_: str, title: str, description: str, size: tuple[int, float], *co
     )
 
 
-def number(value: float) -> str:
+def format_coordinate(value: float) -> str:
     """Format a number with at most one decimal: `12`, `0.5`, `-3.2`."""
     return _format_tenths(_to_tenths(value))
 
 
-def broken_line(points: Sequence[XY]) -> str:
+def build_polyline_path(points: Sequence[XY]) -> str:
     """Build a path of straight segments through all points."""
     return _build_relative_path(points, lambda dx, dy: f"l{_format_pair(dx, dy)}" if dx or dy else "")
 
 
-def steps(points: Sequence[XY]) -> str:
+def build_step_path(points: Sequence[XY]) -> str:
     """Build a staircase path: horizontal as far as the next point, then vertical."""
 
     def format_step(dx: int, dy: int) -> str:
@@ -167,7 +173,7 @@ def steps(points: Sequence[XY]) -> str:
     return _build_relative_path(points, format_step)
 
 
-def dots(points: Sequence[XY]) -> str:
+def build_dot_path(points: Sequence[XY]) -> str:
     """Build a path with a zero-length segment at each point, which a round line cap draws as a dot.
 
     Thousands of dots thus need only one element.
@@ -175,14 +181,14 @@ def dots(points: Sequence[XY]) -> str:
     return _build_relative_path(points, lambda dx, dy: f"m{_format_pair(dx, dy)}h0", first_segment="h0")
 
 
-def shapes(points: Sequence[XY], shape: str) -> str:
+def build_shape_path(points: Sequence[XY], shape: str) -> str:
     """Build a path that repeats a shape at each point. `shape` is relative to its centre and ends there."""
     return "".join(f"M{_format_pair(_to_tenths(x), _to_tenths(y))}{shape}" for x, y in points)
 
 
-def closed(path: str, last_x: float, first_x: float, base: float) -> str:
+def close_area_path(path: str, last_x: float, first_x: float, base: float) -> str:
     """Close a path down to the baseline at y = `base`, so that the area under it can be filled."""
-    return f"{path}L{number(last_x)} {number(base)}H{number(first_x)}Z"
+    return f"{path}L{format_coordinate(last_x)} {format_coordinate(base)}H{format_coordinate(first_x)}Z"
 
 
 class _SegmentFormatter(Protocol):
@@ -219,4 +225,4 @@ def _format_tenths(tenths: int) -> str:
 
 
 def _format_attribute_value(value: str | float) -> str:
-    return escape(escape_controls(value)) if isinstance(value, str) else number(value)
+    return escape(escape_controls(value)) if isinstance(value, str) else format_coordinate(value)

@@ -10,23 +10,24 @@ from markupsafe import Markup
 
 from ipchain.names import SECOND
 from ipchain.report.charts import phrases
+from ipchain.report.charts.formatting import format_number_tick
 from ipchain.report.charts.plot import (
-    AXIS,
-    LEFT,
-    RIGHT,
-    TITLE,
+    AXIS_HEIGHT,
+    LEFT_MARGIN,
+    RIGHT_MARGIN,
+    TITLE_HEIGHT,
     WIDTH,
+    LegendSwatch,
     Panel,
-    Sample,
-    axis_left,
-    band_names,
-    legend,
-    line_sample,
-    shading,
-    time_axis,
+    draw_fault_labels,
+    draw_fault_shading,
+    draw_legend,
+    draw_time_axis,
+    draw_y_axis,
+    make_line_swatch,
 )
-from ipchain.report.charts.scale import Linear, counting_ticks, plain
-from ipchain.report.charts.svg import XY, closed, drawing, element, group, steps
+from ipchain.report.charts.scale import LinearScale, list_count_ticks
+from ipchain.report.charts.svg import XY, build_step_path, build_svg, close_area_path, element, group
 from ipchain.report.data.throughput import Throughput
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
@@ -35,7 +36,7 @@ _Series = tuple[Sequence[int], str, str]
 """One line of the chart: its request count in each time slot, its CSS class, and the sentence key of its name."""
 
 
-def throughput_over_time(throughput: Throughput, words: Localizer) -> Figure:
+def draw_throughput(throughput: Throughput, words: Localizer) -> Figure:
     """Draw the rates of due, submitted, final and refused requests, and the backlog."""
     title = words.say("charts.throughput_title")
     finding = _describe_throughput(throughput, words)
@@ -44,9 +45,9 @@ def throughput_over_time(throughput: Throughput, words: Localizer) -> Figure:
         words.say("charts.throughput_slots", length=words.length(throughput.slot_us)),
         words.say("charts.throughput_as_due") if throughput.slots.submitted == throughput.slots.due else "",
         words.say("charts.throughput_none_refused") if not throughput.refused else "",
-        phrases.faults(words, throughput.bands),
+        phrases.describe_fault_periods(words, throughput.bands),
     )
-    svg = drawing("throughput-rates", title, finding, *_draw_panels(throughput, series, words))
+    svg = build_svg("throughput-rates", title, finding, *_draw_panels(throughput, series, words))
     return Figure("throughput-rates", title, finding, svg, _build_table(throughput, words), note)
 
 
@@ -70,14 +71,14 @@ def _describe_throughput(throughput: Throughput, words: Localizer) -> str:
         return words.say("charts.throughput_nothing")
 
     rate = words.number(Fraction(throughput.final * SECOND, max(1, throughput.ended_us)))
-    due_requests = phrases.requests(words, throughput.due)
+    due_requests = phrases.format_request_count(words, throughput.due)
     finding = words.say("charts.throughput_finding", final=throughput.final, requests=due_requests, rate=rate)
     if not throughput.most_waiting:
         return finding
 
     sentences = [finding, _describe_peak_backlog(throughput, words)]
     if throughput.waiting_at_end:
-        unfinished_requests = phrases.requests(words, throughput.waiting_at_end)
+        unfinished_requests = phrases.format_request_count(words, throughput.waiting_at_end)
         sentences.append(words.say("charts.throughput_left", requests=unfinished_requests))
     return words.sentences(*sentences)
 
@@ -90,13 +91,13 @@ def _describe_peak_backlog(throughput: Throughput, words: Localizer) -> str:
         for band in throughput.bands
         if band.since_us <= peak_us and (band.until_us is None or peak_us <= band.until_us)
     ]
-    requests = phrases.requests(words, throughput.most_waiting)
+    requests = phrases.format_request_count(words, throughput.most_waiting)
     peak_time = words.time(peak_us)
     if not active_bands:
         return words.say("charts.throughput_backlog", requests=requests, at=peak_time)
 
     latest_band = max(active_bands, key=lambda band: band.since_us)
-    fault = phrases.short(latest_band.fault)
+    fault = phrases.shorten_name(latest_band.fault)
     return words.say("charts.throughput_backlog_fault", requests=requests, at=peak_time, fault=fault)
 
 
@@ -124,41 +125,43 @@ def _draw_panels(
     throughput: Throughput, series: Sequence[_Series], words: Localizer
 ) -> tuple[tuple[int, float], Markup]:
     """Draw the rate panel above the backlog panel, and return their size and their SVG content."""
-    time_scale = Panel(LEFT, WIDTH - RIGHT, 0, 0).over_time(0, throughput.ended_us)
-    fault_names = band_names(throughput.bands, time_scale, 0)
-    top = fault_names.height + TITLE
-    rate_panel = Panel(LEFT, WIDTH - RIGHT, top, top + 150)
-    backlog_panel = Panel(LEFT, WIDTH - RIGHT, rate_panel.bottom + TITLE + 10, rate_panel.bottom + TITLE + 90)
+    time_scale = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, 0, 0).over_time(0, throughput.ended_us)
+    fault_names = draw_fault_labels(throughput.bands, time_scale, 0)
+    top = fault_names.height + TITLE_HEIGHT
+    rate_panel = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, top, top + 150)
+    backlog_panel = Panel(
+        LEFT_MARGIN, WIDTH - RIGHT_MARGIN, rate_panel.bottom + TITLE_HEIGHT + 10, rate_panel.bottom + TITLE_HEIGHT + 90
+    )
 
     max_rate = max(rate for counts, _, _ in series for rate in _compute_rates(throughput, counts))
-    rate_ticks = counting_ticks(max_rate or 1, 4)
-    backlog_ticks = counting_ticks(max(1, *throughput.slots.waiting), 2)
-    rate_scale = Linear(0, rate_ticks[-1], rate_panel.bottom, rate_panel.top)
-    backlog_scale = Linear(0, backlog_ticks[-1], backlog_panel.bottom, backlog_panel.top)
-    rate_labels = [(tick, plain(tick)) for tick in rate_ticks]
-    backlog_labels = [(tick, plain(tick)) for tick in backlog_ticks]
+    rate_ticks = list_count_ticks(max_rate or 1, 4)
+    backlog_ticks = list_count_ticks(max(1, *throughput.slots.waiting), 2)
+    rate_scale = LinearScale(0, rate_ticks[-1], rate_panel.bottom, rate_panel.top)
+    backlog_scale = LinearScale(0, backlog_ticks[-1], backlog_panel.bottom, backlog_panel.top)
+    rate_labels = [(tick, format_number_tick(tick)) for tick in rate_ticks]
+    backlog_labels = [(tick, format_number_tick(tick)) for tick in backlog_ticks]
     parts: list[Markup] = [
         fault_names.svg,
-        shading(throughput.bands, time_scale, fault_names.height, backlog_panel.bottom),
-        axis_left(rate_panel, rate_scale, rate_labels, words.say("charts.per_second")),
-        axis_left(backlog_panel, backlog_scale, backlog_labels, words.say("charts.waiting")),
-        time_axis(backlog_panel, time_scale, words.say("charts.time_of_run")),
+        draw_fault_shading(throughput.bands, time_scale, fault_names.height, backlog_panel.bottom),
+        draw_y_axis(rate_panel, rate_scale, rate_labels, words.say("charts.per_second")),
+        draw_y_axis(backlog_panel, backlog_scale, backlog_labels, words.say("charts.waiting")),
+        draw_time_axis(backlog_panel, time_scale, words.say("charts.time_of_run")),
     ]
 
-    legend_entries: list[tuple[Sample, str]] = []
+    legend_entries: list[tuple[LegendSwatch, str]] = []
     for counts, class_, key in series:
         rate_corners = _place_corners(throughput, _compute_rates(throughput, counts), time_scale, rate_scale)
-        parts.append(element("path", d=steps(rate_corners), class_=f"line {class_}"))
-        legend_entries.append((line_sample(f"line {class_}"), words.say(key)))
+        parts.append(element("path", d=build_step_path(rate_corners), class_=f"line {class_}"))
+        legend_entries.append((make_line_swatch(f"line {class_}"), words.say(key)))
 
     backlog_corners = _place_corners(throughput, throughput.slots.waiting, time_scale, backlog_scale)
-    backlog_outline = steps(backlog_corners)
-    backlog_area = closed(backlog_outline, time_scale.stop, backlog_corners[0][0], backlog_panel.bottom)
+    backlog_outline = build_step_path(backlog_corners)
+    backlog_area = close_area_path(backlog_outline, time_scale.stop, backlog_corners[0][0], backlog_panel.bottom)
     parts.append(element("path", d=backlog_area, class_="area s6"))
     parts.append(element("path", d=backlog_outline, class_="outline s6"))
 
-    legend_top = backlog_panel.bottom + AXIS + 4
-    legend_svg, legend_height = legend(legend_entries, legend_top)
+    legend_top = backlog_panel.bottom + AXIS_HEIGHT + 4
+    legend_svg, legend_height = draw_legend(legend_entries, legend_top)
     return (WIDTH, legend_top + legend_height), group([*parts, legend_svg])
 
 
@@ -170,7 +173,9 @@ def _compute_rates(throughput: Throughput, counts: Sequence[int]) -> list[float]
     return [count * SECOND / length_us for count, length_us in zip(counts, lengths_us, strict=True)]
 
 
-def _place_corners(throughput: Throughput, values: Sequence[float], x_scale: Linear, y_scale: Linear) -> list[XY]:
+def _place_corners(
+    throughput: Throughput, values: Sequence[float], x_scale: LinearScale, y_scale: LinearScale
+) -> list[XY]:
     """Return the corners of a step line: one at the start of each slot, and one at the right edge."""
     corners: list[XY] = [
         (x_scale.at(slot * throughput.slot_us), y_scale.at(value)) for slot, value in enumerate(values)

@@ -11,7 +11,7 @@ from itertools import accumulate, pairwise
 from typing import Final
 
 from ipchain.names import Micros
-from ipchain.report.charts.scale import time_ticks
+from ipchain.report.charts.scale import list_time_ticks
 from ipchain.report.data.tracks import When
 
 _MAX_CLOSE_DAYS: Final = 3
@@ -31,7 +31,7 @@ _MIN_LAST_GAP_SHARE: Final = 0.3
 """The last gap needs room for the label of the final state."""
 
 
-class Axis:
+class TimelineAxis:
     """An axis from the first moment to the last.
 
     `xs` holds the position of each of the `moments`, and `waits` the start and end positions of the compressed gaps.
@@ -87,7 +87,7 @@ class Axis:
         """Yield candidate ticks for the clock as (position, time): the end, then each moment, then round times."""
         day, end_us = self.moments[-1]
         moment_times = [time_us for _, time_us in self.moments]
-        for time_us in (end_us, *moment_times, *time_ticks(0, max(1, end_us), 5)):
+        for time_us in (end_us, *moment_times, *list_time_ticks(0, max(1, end_us), 5)):
             yield self.x((day, time_us)), time_us
 
     def days(self) -> Iterator[tuple[float, date]]:

@@ -6,23 +6,23 @@ A failed trial is a finding of the advice, not an error. The comparison fails on
 from msgspec.structs import replace
 
 from ipchain.experiment.advice.advice import Advice, Question
-from ipchain.experiment.advice.replays import name_of
+from ipchain.experiment.advice.replays import describe_candidate
 from ipchain.report.advice import wording
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.junit import Case, document, suite_element
+from ipchain.report.junit import JUnitCase, build_suite_element, serialize_suites
 from ipchain.sentences.localized import in_every_language
 from ipchain.sentences.visible_text import escape_controls
 
 
-def advised_summary(summary: ComparisonSummary, advice: Advice) -> ComparisonSummary:
+def apply_advice_to_summary(summary: ComparisonSummary, advice: Advice) -> ComparisonSummary:
     """Replace the summary's verdict and answer with those of the advice. Cells and checks keep each trial's result."""
     answer = summary.answer
     if answer is not None:
         answer = replace(
             answer,
-            sentences=(in_every_language(wording.headline(advice).text),),
+            sentences=(in_every_language(wording.describe_recommendation(advice).text),),
             differences=(),
-            unknown=tuple(in_every_language(sentence.text) for sentence in wording.unknown(advice)),
+            unknown=tuple(in_every_language(sentence.text) for sentence in wording.list_caveats(advice)),
         )
     return replace(
         summary,
@@ -32,12 +32,12 @@ def advised_summary(summary: ComparisonSummary, advice: Advice) -> ComparisonSum
     )
 
 
-def advised_junit(summary: ComparisonSummary, advice: Advice, file: str, reproduce: str) -> bytes:
+def format_advice_junit(summary: ComparisonSummary, advice: Advice, file: str, reproduce: str) -> bytes:
     """Format one JUnit suite, with a test case for each of the advice's two questions: register and decisions."""
-    answer = wording.headline(advice).text()
+    answer = wording.describe_recommendation(advice).text()
 
-    def build_case(name: str, question: Question) -> Case:
-        return Case(
+    def build_case(name: str, question: Question) -> JUnitCase:
+        return JUnitCase(
             id=name,
             file=file,
             line=0,
@@ -45,7 +45,7 @@ def advised_junit(summary: ComparisonSummary, advice: Advice, file: str, reprodu
             is_needed=True,
             observed=answer,
             why=(answer, f"reproduce: {reproduce}"),
-            output=name_of(question.choice).text() if question.choice else "",
+            output=describe_candidate(question.choice).text() if question.choice else "",
         )
 
     properties = {
@@ -57,4 +57,6 @@ def advised_junit(summary: ComparisonSummary, advice: Advice, file: str, reprodu
         "runs_sha256": summary.runs_sha256,
     }
     cases = (build_case("register", advice.register), build_case("decisions", advice.decisions))
-    return document([suite_element(f"{advice.name} [seed={advice.seed}]", properties, cases, escape_controls(answer))])
+    return serialize_suites(
+        [build_suite_element(f"{advice.name} [seed={advice.seed}]", properties, cases, escape_controls(answer))]
+    )

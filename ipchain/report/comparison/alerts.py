@@ -6,7 +6,7 @@ Alerts are grouped by cell. A cell is one combination of the variants that are c
 from typing import Final
 
 from ipchain.report.alerts import Alert, CheckResult, explain_untested, warn_of_unexpected_failure
-from ipchain.report.comparison.answer import registers_of
+from ipchain.report.comparison.answer import find_register_states
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.sentences.sentence import Section
 
@@ -15,7 +15,7 @@ _say: Final = Section("terminal")
 
 def find_cell_alerts(summary: ComparisonSummary) -> dict[str, list[Alert]]:
     """Return the alerts of each cell, keyed by the cell's name."""
-    registers = registers_of(summary)
+    registers = find_register_states(summary)
     alerts = {}
     for cell in summary.cells:
         checks = [

@@ -13,19 +13,25 @@ from functools import partial
 from typing import Final
 
 from ipchain.answers.model import RegisterState
-from ipchain.report.comparison.contrasts import Contrast, Shift, contrasts_of
-from ipchain.report.comparison.questions import answer_to
+from ipchain.report.comparison.contrasts import Contrast, Shift, find_contrasts
+from ipchain.report.comparison.questions import answer_question_over_runs
 from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
-from ipchain.report.comparison.variants import Variants
-from ipchain.report.comparison.wording import FEWEST_SEEDS, amount_range, runs_told
+from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.comparison.wording import MIN_RELIABLE_SEEDS, describe_run_share, format_amount_range
 from ipchain.report.page.words import Localizer
-from ipchain.report.summary import BREAKABLE
-from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, BREACHES, GUARANTEES, NEVER
-from ipchain.sentences.amounts import rate_figure
+from ipchain.report.summary import INVARIANT_CHECK_KINDS
+from ipchain.scenario.sections.guarantee_words import (
+    AGREE_AFTER_FAULTS,
+    BREACHES,
+    GUARANTEE_BY_BREACH,
+    GUARANTEE_DESCRIPTIONS,
+    GUARANTEES,
+)
+from ipchain.sentences.amounts import format_measured_rate
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import format_fact, translate
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 
 _SAME_LEDGER: Final = "same-ledger"
 _STALL: Final = "stall"
@@ -42,7 +48,7 @@ _VIOLATION_KEYS: Final = {
 _LIVENESS_GUARANTEES: Final = (_STALL, AGREE_AFTER_FAULTS)
 _SAFETY_GUARANTEES: Final = tuple(
     name
-    for name in dict.fromkeys((*_VIOLATION_KEYS, *ANY_GUARANTEE))
+    for name in dict.fromkeys((*_VIOLATION_KEYS, *GUARANTEE_DESCRIPTIONS))
     if name not in {*_LIVENESS_GUARANTEES, "faults-strike"}  # `faults-strike` is about the scenario, not the register
 )
 _UNNAMED_GUARANTEE: Final = ""
@@ -53,10 +59,10 @@ _PER_CENT_RATIO_RANGE: Final = (0.8, 1.25)
 """Between these ratios a difference is given in per cent, and otherwise as a factor."""
 
 
-def answer_of(summary: ComparisonSummary) -> ComparisonAnswer:
+def build_comparison_answer(summary: ComparisonSummary) -> ComparisonAnswer:
     """Build the answer of a comparison in every language."""
     violations = tuple(_find_violations(summary))
-    contrasts = contrasts_of(summary)
+    contrasts = find_contrasts(summary)
     writers = {language: _AnswerWriter(summary, violations, contrasts, Localizer(language)) for language in LANGUAGES}
 
     headlines = {language: writer.write_headlines() for language, writer in writers.items()}
@@ -70,7 +76,7 @@ def answer_of(summary: ComparisonSummary) -> ComparisonAnswer:
     )
 
 
-def registers_of(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
+def find_register_states(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
     """Find the worst state that the register reached in any run, for each cell."""
     violations = tuple(_find_violations(summary))
     states = {}
@@ -80,7 +86,7 @@ def registers_of(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
     return states
 
 
-def figure_name(metric: FigureTold, words: Localizer) -> str:
+def name_compared_metric(metric: FigureTold, words: Localizer) -> str:
     """Name a metric, with its statistic unless that is the mean or the total: `time until final (p95)`."""
     name = words.word("figure", metric.metric)
     if metric.stat in {"mean", "total"}:
@@ -138,16 +144,16 @@ def _count_violations(summary: ComparisonSummary, guarantee: str) -> _Violations
 
 def _find_guarantee(check: CheckTold) -> str | None:
     """Find the guarantee that a check tests. Return None if this kind of check tests none."""
-    if check.kind not in {*BREAKABLE, "violates"}:
+    if check.kind not in {*INVARIANT_CHECK_KINDS, "violates"}:
         return None
     if check.built_in or check.about:
         return check.about or check.id
 
     # A summary without `about` names the guarantee only in the text of `required`.
     for name in GUARANTEES:
-        if ANY_GUARANTEE[name] in check.required:
+        if GUARANTEE_DESCRIPTIONS[name] in check.required:
             return name
-    for event, name in NEVER.items():
+    for event, name in GUARANTEE_BY_BREACH.items():
         if BREACHES[event] in check.required:
             return name
     return _UNNAMED_GUARANTEE
@@ -183,9 +189,9 @@ class _AnswerWriter:
         self._contrasts = contrasts
         self._words = words
         self._say = words.say
-        self._variants = Variants(summary, words)
+        self._variants = VariantNamer(summary, words)
         self._describe_cells = self._variants.where
-        self._describe_runs = partial(runs_told, words=words)
+        self._describe_runs = partial(describe_run_share, words=words)
         self._cells = {cell.name: cell for cell in summary.cells}
         self._broken_cells = {
             cell for violation in violations for cell, count in violation.violating_runs.items() if count
@@ -233,14 +239,14 @@ class _AnswerWriter:
             yield self._say("compared.rare", runs=runs, share=self._words.share(max_share))
 
         seed_count = len(self._summary.made_from.seeds)
-        if seed_count < FEWEST_SEEDS:
-            yield self._say("compared.few-seeds", seeds=seed_count, enough=FEWEST_SEEDS)
+        if seed_count < MIN_RELIABLE_SEEDS:
+            yield self._say("compared.few-seeds", seeds=seed_count, enough=MIN_RELIABLE_SEEDS)
 
     def _answer_questions(self) -> Iterator[str]:
         """Yield each question of the scenario, followed by its answer."""
         for question in self._summary.questions:
             yield self._words.said(question.question)
-            yield answer_to(question, self._summary, self._words)
+            yield answer_question_over_runs(question, self._summary, self._words)
 
     # ---- caveats --------------------------------------------------------------------------------
 
@@ -310,7 +316,7 @@ class _AnswerWriter:
             return self._say(_VIOLATION_KEYS[guarantee], runs=runs)
         if guarantee == _UNNAMED_GUARANTEE:
             return self._say("compared.broke-unnamed", runs=runs)
-        meaning = translate(ANY_GUARANTEE[guarantee], self._words.language)
+        meaning = translate(GUARANTEE_DESCRIPTIONS[guarantee], self._words.language)
         return self._say("compared.broke", guarantee=meaning, runs=runs)
 
     def _describe_overload(self) -> Iterator[str]:
@@ -318,7 +324,7 @@ class _AnswerWriter:
         if not overload_by_cell:
             return
 
-        def format_range(values: Iterable[float], format_value: Callable[[float], str] = rate_figure) -> str:
+        def format_range(values: Iterable[float], format_value: Callable[[float], str] = format_measured_rate) -> str:
             return self._format_range([format_value(value) for value in sorted(values)])
 
         overloads = overload_by_cell.values()
@@ -339,7 +345,9 @@ class _AnswerWriter:
     def _describe_failed_checks(self) -> Iterator[str]:
         """Describe the required checks that failed, except those that are reported as violated guarantees."""
         for check in self._summary.checks:
-            is_reported_as_violation = check.kind in BREAKABLE and _find_guarantee(check) in _GUARANTEES_WORST_FIRST
+            is_reported_as_violation = (
+                check.kind in INVARIANT_CHECK_KINDS and _find_guarantee(check) in _GUARANTEES_WORST_FIRST
+            )
             failures = [result for result in check.cells if result.verdict == "does-not-hold" and result.broke]
             if not check.needed or not failures or is_reported_as_violation:
                 continue
@@ -383,7 +391,7 @@ class _AnswerWriter:
             if len(cells_by_outcome) < 2 or set.intersection(*cells_by_outcome.values()):
                 continue
 
-            step = translated(caption, self._words.language)
+            step = translate_text(caption, self._words.language)
             step_cells = set.union(*cells_by_outcome.values())
             clauses = tuple(
                 self._say("compared.ends", outcome=outcome, where=self._describe_cells(cells, step_cells))
@@ -454,11 +462,11 @@ class _AnswerWriter:
 
     def _describe_shift_size(self, shift: Shift) -> str:
         """Express a change in per cent, as a factor, or, where there is no ratio, by the values before and after."""
-        metric_name = figure_name(shift.figure, self._words)
+        metric_name = name_compared_metric(shift.figure, self._words)
         ratios = shift.ratios
         if not ratios:
-            after = amount_range(min(shift.after), max(shift.after), shift.figure.unit, self._words)
-            before = amount_range(min(shift.before), max(shift.before), shift.figure.unit, self._words)
+            after = format_amount_range(min(shift.after), max(shift.after), shift.figure.unit, self._words)
+            before = format_amount_range(min(shift.before), max(shift.before), shift.figure.unit, self._words)
             return self._say("compared.instead", figure=metric_name, after=after, before=before)
 
         min_ratio, max_ratio = _PER_CENT_RATIO_RANGE
@@ -478,7 +486,7 @@ class _AnswerWriter:
     # ---- names ----------------------------------------------------------------------------------
 
     def _name_metrics(self, metrics: Sequence[FigureTold]) -> str:
-        names = tuple(figure_name(metric, self._words) for metric in metrics)
+        names = tuple(name_compared_metric(metric, self._words) for metric in metrics)
         return format_fact(names, "and", self._words.language)
 
     def _name_pair(self, contrast: Contrast) -> str:

@@ -14,17 +14,24 @@ from math import fsum
 from msgspec.structs import replace
 
 from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.comparison_run import data_of
-from ipchain.experiment.comparisons.estimates import Bootstrap, CellFigure, Difference, Estimates, differences, weigh
+from ipchain.experiment.comparisons.comparison_run import hash_resolved_scenario
+from ipchain.experiment.comparisons.estimates import (
+    Bootstrap,
+    CellFigure,
+    Difference,
+    Estimates,
+    compute_differences,
+    estimate_metrics,
+)
 from ipchain.experiment.comparisons.finished_runs import FinishedRun, Replied, record_sha256
-from ipchain.experiment.comparisons.swept import settings_of
+from ipchain.experiment.comparisons.swept import find_varied_settings
 from ipchain.experiment.comparisons.tally import Check, InCell
 from ipchain.experiment.facts.overload import Overload
-from ipchain.metrics.binomial import Count, bounds, sentence
+from ipchain.metrics.binomial import Count, compute_bounds, describe_bounds
 from ipchain.metrics.bootstrap import Estimate, Precision
 from ipchain.metrics.packets import WINDOW_RULES
 from ipchain.metrics.statistics import NoAnswer
-from ipchain.report.comparison.answer import answer_of
+from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.summary import (
     FORMAT,
     AxisTold,
@@ -44,23 +51,23 @@ from ipchain.report.comparison.summary import (
     Spread,
     WarmUp,
 )
-from ipchain.report.summary import note_of, number
-from ipchain.scenario.completing.requirements import promise_of
-from ipchain.scenario.describing.writer import dump_resolved_yaml, every_expectation, kept_source
+from ipchain.report.summary import build_disclaimer, to_json_number
+from ipchain.scenario.completing.requirements import describe_guarantee
+from ipchain.scenario.describing.writer import dump_resolved_yaml, list_distinct_expectations, select_source_to_store
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models
-from ipchain.scenario.reading.figures import share_text
+from ipchain.scenario.parts import describe_tolerance_by_ledger, format_consensus_models, split_by_ledger
+from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.comparison import Axis, Compared
 from ipchain.scenario.sections.expectations import Always, Decision, Expectation, Outcome, Runs
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.clauses import make_literal_clause
-from ipchain.sentences.models import model_caution
+from ipchain.sentences.models import describe_model_caution
 from ipchain.version import VERSION
 
-INTERVAL = "BCa bootstrap over runs, widened for few runs, {resamples:,} resamples"
+INTERVAL_METHOD = "BCa bootstrap over runs, widened for few runs, {resamples:,} resamples"
 
 
-def comparison_summary(
+def summarize_comparison(
     comparison: Comparison, *, figures: Sequence[Compared] | None = None, baseline: str | None = None, beside: str = ""
 ) -> ComparisonSummary:
     """Summarize a comparison, optionally with other metrics (`figures`) or another baseline than its own.
@@ -70,21 +77,23 @@ def comparison_summary(
     scenario = comparison.scenario
     settings = comparison.comparing
     bootstrap = Bootstrap(scenario.seed, settings.confidence, settings.resamples)
-    estimates = weigh(
+    estimates = estimate_metrics(
         {name: comparison.runs_of(name) for name in comparison.cells},
         settings.figures if figures is None else figures,
         comparison.baseline if baseline is None else baseline,
         bootstrap,
     )
 
-    expectations = {expectation.id: expectation for expectation in every_expectation(comparison.cells.values())}
+    expectations = {
+        expectation.id: expectation for expectation in list_distinct_expectations(comparison.cells.values())
+    }
     captions = {step.id: " ".join(step.say.split()) for cell in comparison.cells.values() for step in cell.steps}
     summary = ComparisonSummary(
         schema=FORMAT,
-        note=note_of(comparison.cells.values(), is_live=comparison.transport != "simulated"),
+        note=build_disclaimer(comparison.cells.values(), is_live=comparison.transport != "simulated"),
         title=scenario.title,
         description=scenario.description,
-        made_from=compared_from(comparison),
+        made_from=collect_comparison_inputs(comparison),
         verdict=comparison.verdict,
         strict=comparison.strict,
         ended=comparison.ended,
@@ -94,25 +103,25 @@ def comparison_summary(
         baseline=estimates.baseline,
         cells=tuple(_summarize_cell(comparison, name, cell) for name, cell in comparison.cells.items()),
         checks=tuple(_summarize_check(check, expectations.get(check.id), captions) for check in comparison.checks),
-        figures=figures_told(estimates),
+        figures=summarize_metrics(estimates),
         only=tuple(_list_single_axis_effects(comparison, estimates, bootstrap)),
         warm_up=_summarize_warm_up(comparison),
         confidence=float(settings.confidence),
-        interval=INTERVAL.format(resamples=settings.resamples),
+        interval=INTERVAL_METHOD.format(resamples=settings.resamples),
         runs_sha256=_hash_runs(comparison.runs),
         beside=beside,
         questions=tuple(_summarize_questions(comparison)),
     )
-    return replace(summary, answer=answer_of(summary))
+    return replace(summary, answer=build_comparison_answer(summary))
 
 
-def compared_from(comparison: Comparison) -> ComparedFrom:
+def collect_comparison_inputs(comparison: Comparison) -> ComparedFrom:
     """Collect the inputs that determine this comparison."""
     scenario = comparison.scenario
     return ComparedFrom(
         scenario=scenario.name,
         overrides=scenario.overrides,
-        scenario_sha256=hashlib.sha256(kept_source(scenario)).hexdigest(),
+        scenario_sha256=hashlib.sha256(select_source_to_store(scenario)).hexdigest(),
         resolved_sha256=hashlib.sha256(dump_resolved_yaml(scenario).encode()).hexdigest(),
         cells=tuple(comparison.cells),
         seeds=comparison.seeds,
@@ -122,13 +131,13 @@ def compared_from(comparison: Comparison) -> ComparedFrom:
     )
 
 
-def figures_told(estimates: Estimates) -> tuple[FigureTold, ...]:
+def summarize_metrics(estimates: Estimates) -> tuple[FigureTold, ...]:
     """Summarize each metric, with its estimate in every cell and its differences from the baseline."""
     return tuple(_summarize_metric(metric, estimates) for metric in estimates.figures)
 
 
 def _summarize_metric(metric: Compared, estimates: Estimates) -> FigureTold:
-    declaration = ANY_METRIC[metric.metric]
+    declaration = ALL_METRICS[metric.metric]
     cell_estimates = [estimate for estimate in estimates.by_cell if estimate.figure == metric]
     metric_differences = [difference for difference in estimates.differences if difference.figure == metric]
     return FigureTold(
@@ -143,11 +152,11 @@ def _summarize_metric(metric: Compared, estimates: Estimates) -> FigureTold:
     )
 
 
-def runs_text(runs: Runs) -> str:
+def format_required_runs(runs: Runs) -> str:
     """Format in how many runs a check must hold, as scenario files write it: `all`, `at least 1`, `at least 95 %`."""
     if runs.is_all:
         return "all"
-    minimum = share_text(runs.share) if runs.least is None else runs.least
+    minimum = format_exact_share(runs.share) if runs.least is None else runs.least
     return f"at least {minimum}"
 
 
@@ -166,7 +175,7 @@ def _label_swept_variants(comparison: Comparison, axis: Axis, variant_by_cell: d
     if not is_swept:
         return {}
 
-    all_settings = settings_of(comparison.scenario, comparison.cells)
+    all_settings = find_varied_settings(comparison.scenario, comparison.cells)
     swept_settings = {path: values for path, values in all_settings.items() if path.partition(".")[0] == axis.key}
     if swept_settings in ({axis.key: variant_by_cell}, {"consensus.model": variant_by_cell}):
         return {}
@@ -207,7 +216,7 @@ def _summarize_question(comparison: Comparison, replies: list[tuple[FinishedRun,
         kind=first_reply.kind,
         slots=first_reply.slots,
         question=first_reply.question,
-        unit=ANY_METRIC[first_reply.slots["name"]].stored_unit if is_about_metric else "",
+        unit=ALL_METRICS[first_reply.slots["name"]].stored_unit if is_about_metric else "",
         replies=_merge_equal_replies(replies),
     )
 
@@ -225,7 +234,7 @@ def _merge_equal_replies(replies: Iterable[tuple[FinishedRun, Replied]]) -> tupl
 
 def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
     runs = comparison.runs_of(name)
-    cautions = dict.fromkeys(model_caution(ledger.consensus.name) for ledger in ledgers_of(cell))
+    cautions = dict.fromkeys(describe_model_caution(ledger.consensus.name) for ledger in split_by_ledger(cell))
     return CellTold(
         name=name,
         choice=dict(cell.cell),
@@ -233,11 +242,11 @@ def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTo
         runs=len(runs),
         left_over=len(comparison.seeds_of(name)) - len(runs),
         holding=sum(comparison.word_of(run) == "holds" for run in runs),
-        model=models_of(cell),
+        model=format_consensus_models(cell),
         governance=cell.governance.model,
-        promise=promise_of_models(cell),
+        promise=describe_tolerance_by_ledger(cell),
         caution=" ".join(cautions),
-        resolved_sha256=data_of(cell),
+        resolved_sha256=hash_resolved_scenario(cell),
         lock_holes=sum(_has_title_doubled_by_lock(run) for run in runs),
         stalled=sum(run.stalled for run in runs),
         overload=_summarize_overload([run.overload for run in runs if run.overload]),
@@ -268,7 +277,7 @@ def _summarize_check(check: Check, expectation: Expectation | None, captions: Ma
         id=check.id,
         needed=check.needed,
         built_in=check.built_in,
-        runs=runs_text(check.runs),
+        runs=format_required_runs(check.runs),
         verdict=check.word,
         cells=tuple(_summarize_check_in_cell(tally) for tally in check.cells),
     )
@@ -278,7 +287,7 @@ def _summarize_check(check: Check, expectation: Expectation | None, captions: Ma
         return build_summary(
             kind="always",
             severity="must" if check.needed else "should",
-            required=str(promise_of(check.id)),
+            required=str(describe_guarantee(check.id)),
             why="",
             workstream="",
             line=0,
@@ -311,7 +320,7 @@ def _find_subject_and_outcome(expectation: Expectation, captions: Mapping[str, s
 
 
 def _summarize_check_in_cell(tally: InCell) -> CheckInCell:
-    failure_bounds = bounds(Count(len(tally.broke), tally.tested))
+    failure_bounds = compute_bounds(Count(len(tally.broke), tally.tested))
     example = ""
     if tally.example is not None:
         seed, finding = tally.example
@@ -326,7 +335,7 @@ def _summarize_check_in_cell(tally: InCell) -> CheckInCell:
         idle=len(tally.idle),
         left_over=len(tally.left_over),
         at_most=None if failure_bounds is None else float(failure_bounds.high),
-        bound="" if failure_bounds is None else sentence(failure_bounds),
+        bound="" if failure_bounds is None else describe_bounds(failure_bounds),
         broke_seeds=tally.broke,
         untested_seeds=tally.untested,
         example=example,
@@ -368,11 +377,11 @@ def _summarize_estimate(estimate: Estimate) -> Spread:
     interval = estimate.interval
     if isinstance(interval, NoAnswer):
         return Spread(value=value, low=None, high=None, no_interval=interval.why.value)
-    return Spread(value=value, low=number(interval.low), high=number(interval.high), no_interval="")
+    return Spread(value=value, low=to_json_number(interval.low), high=to_json_number(interval.high), no_interval="")
 
 
 def _to_optional_number(value: Fraction | None) -> Number | None:
-    return None if value is None else number(value)
+    return None if value is None else to_json_number(value)
 
 
 def _list_single_axis_effects(comparison: Comparison, estimates: Estimates, bootstrap: Bootstrap) -> Iterator[OnlyOne]:
@@ -396,7 +405,7 @@ def _list_single_axis_effects(comparison: Comparison, estimates: Estimates, boot
         for metric in estimates.figures
     ]
     values = {(estimate.figure, estimate.cell): estimate.values for estimate in estimates.by_cell}
-    known_differences.update(zip(missing_keys, differences(values, missing_keys, bootstrap), strict=True))
+    known_differences.update(zip(missing_keys, compute_differences(values, missing_keys, bootstrap), strict=True))
 
     for axis_key, before, after in cell_pairs:
         for metric in estimates.figures:

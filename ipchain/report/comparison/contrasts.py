@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final, Literal
 
-from ipchain.metrics.paired_difference import holm
+from ipchain.metrics.paired_difference import adjust_by_holm
 from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold
-from ipchain.scenario.sections.metric_words import WITH_FRAMES
+from ipchain.scenario.sections.metric_words import WIRE_METRIC_BY_PAYLOAD_METRIC
 
 _MIN_RELATIVE_DIFFERENCE: Final = 0.05
 _MIN_SHARE_DIFFERENCE: Final = 0.01
@@ -77,7 +77,7 @@ _TestedDifference = tuple[DifferenceTold, bool]
 _Direction = Literal["up", "down", "same", "open"]
 
 
-def contrasts_of(summary: ComparisonSummary) -> tuple[Contrast, ...]:
+def find_contrasts(summary: ComparisonSummary) -> tuple[Contrast, ...]:
     """Contrast each variant with the baseline's variant of the same axis, in the order of the scenario file."""
     differences = list(_list_differences(summary))
     p_values = {
@@ -85,7 +85,7 @@ def contrasts_of(summary: ComparisonSummary) -> tuple[Contrast, ...]:
         for index, (_, _, difference) in enumerate(differences)
         if difference.p is not None
     }
-    adjusted_p_values = holm(p_values)
+    adjusted_p_values = adjust_by_holm(p_values)
     significance_level = 1 - Fraction(str(summary.confidence))
 
     groups: dict[_ContrastKey, dict[str, list[_TestedDifference]]] = {}
@@ -93,14 +93,16 @@ def contrasts_of(summary: ComparisonSummary) -> tuple[Contrast, ...]:
         is_significant = adjusted_p_values.get(str(index), 1) <= significance_level
         groups.setdefault(key, {}).setdefault(metric_name, []).append((difference, is_significant))
 
-    metrics = telling_figures(summary)
+    metrics = select_reported_metrics(summary)
     return tuple(_build_contrast(key, by_metric, metrics) for key, by_metric in groups.items())
 
 
-def telling_figures(summary: ComparisonSummary) -> list[FigureTold]:
+def select_reported_metrics(summary: ComparisonSummary) -> list[FigureTold]:
     """Select the metrics to report: all, except payload bytes where the bytes on the wire were measured too."""
     metric_names = {metric.metric for metric in summary.figures}
-    return [metric for metric in summary.figures if WITH_FRAMES.get(metric.metric) not in metric_names]
+    return [
+        metric for metric in summary.figures if WIRE_METRIC_BY_PAYLOAD_METRIC.get(metric.metric) not in metric_names
+    ]
 
 
 def _list_differences(summary: ComparisonSummary) -> Iterator[tuple[_ContrastKey, str, DifferenceTold]]:

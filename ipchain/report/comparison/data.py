@@ -11,26 +11,26 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 
 from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.swept import numbers_of
+from ipchain.experiment.comparisons.swept import find_numeric_settings
 from ipchain.report.comparison.summary import ComparisonSummary, Number
-from ipchain.report.data.localized import authors_text, localized, with_names
-from ipchain.report.provenance import reproduce
-from ipchain.report.summary import number
-from ipchain.scenario.completing.requirements import promise_of, requirement
-from ipchain.scenario.describing.writer import every_expectation
+from ipchain.report.data.localized import localize_sentence, localize_with_names, wrap_author_text
+from ipchain.report.provenance import format_reproduce_command
+from ipchain.report.summary import to_json_number
+from ipchain.scenario.completing.requirements import describe_guarantee, describe_requirement
+from ipchain.scenario.describing.writer import list_distinct_expectations
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledger_promise, ledgers_of
+from ipchain.scenario.parts import describe_fault_tolerance, split_by_ledger
 from ipchain.scenario.sections.comparison import Plot
 from ipchain.scenario.sections.metric_words import DEFINITIONS
-from ipchain.sentences.catalogue import Language, or_english
+from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.localized import LocalizedText, in_every_language
-from ipchain.sentences.models import model_caution
-from ipchain.sentences.sentence import unpacked
+from ipchain.sentences.models import describe_model_caution
+from ipchain.sentences.sentence import unpack_finding
 
 FORMAT: Final = "ipchain.comparison-page/1"
 
 
-class Numbers(Struct, frozen=True, kw_only=True):
+class MetricValues(Struct, frozen=True, kw_only=True):
     """The values of one metric (`figure`) in one cell, as a pair of seed and value for each run."""
 
     figure: str
@@ -56,7 +56,7 @@ class BrokenRun(Struct, frozen=True, kw_only=True):
     command: Annotated[str, Meta(description="the command that makes it again")]
 
 
-class PlotShown(Struct, frozen=True, kw_only=True):
+class PlotSpec(Struct, frozen=True, kw_only=True):
     """A scatter plot of the metric `y` against the metric `x`, with one point for each cell."""
 
     x: str
@@ -66,7 +66,7 @@ class PlotShown(Struct, frozen=True, kw_only=True):
     order: Annotated[tuple[str, ...], Meta(description="the cells, in the order in which they are joined")]
 
 
-class ComparisonShown(Struct, frozen=True, kw_only=True):
+class ComparisonPageData(Struct, frozen=True, kw_only=True):
     """Everything that the page of a comparison shows."""
 
     schema: Literal["ipchain.comparison-page/1"]
@@ -83,10 +83,10 @@ class ComparisonShown(Struct, frozen=True, kw_only=True):
         dict[str, dict[str, Example]],
         Meta(description="what was seen in the first run that broke or was not tested, by check and cell"),
     ]
-    numbers: tuple[Numbers, ...]
+    numbers: tuple[MetricValues, ...]
     broken: tuple[BrokenRun, ...]
     command: str
-    plots: tuple[PlotShown, ...] = ()
+    plots: tuple[PlotSpec, ...] = ()
 
 
 def gather_comparison(
@@ -95,24 +95,27 @@ def gather_comparison(
     command: str,
     kept_runs: Collection[tuple[str, int]] = (),
     language: Language | None = None,
-) -> ComparisonShown:
+) -> ComparisonPageData:
     """Collect the page's data. `kept_runs` holds the cell and seed of each run that has a folder of its own."""
     scenario = comparison.scenario
     cells = tuple(comparison.cells.values())
-    model_names = dict.fromkeys(ledger.consensus.name for cell in cells for ledger in ledgers_of(cell))
-    return ComparisonShown(
+    model_names = dict.fromkeys(ledger.consensus.name for cell in cells for ledger in split_by_ledger(cell))
+    return ComparisonPageData(
         schema=FORMAT,
-        language=language or or_english(scenario.language),
+        language=language or language_or_english(scenario.language),
         writer=scenario.language,
         calendar=scenario.calendar.isoformat(),
         summary=summary,
         required=_describe_requirements(cells),
-        promised={check.id: localized(promise_of(check.id)) for check in summary.checks if check.built_in},
+        promised={
+            check.id: localize_sentence(describe_guarantee(check.id)) for check in summary.checks if check.built_in
+        },
         definitions={
-            metric.metric: localized(DEFINITIONS.get(metric.metric, metric.definition)) for metric in summary.figures
+            metric.metric: localize_sentence(DEFINITIONS.get(metric.metric, metric.definition))
+            for metric in summary.figures
         },
         withstands={name: _describe_fault_tolerance(cell) for name, cell in comparison.cells.items()},
-        cautions=tuple(model_caution(model).stored() for model in model_names),
+        cautions=tuple(describe_model_caution(model).stored() for model in model_names),
         examples=_collect_examples(comparison),
         numbers=tuple(_list_metric_values(comparison, summary)),
         broken=tuple(_list_failed_runs(comparison, kept_runs)),
@@ -124,31 +127,32 @@ def gather_comparison(
 def _describe_requirements(cells: tuple[Scenario, ...]) -> dict[str, LocalizedText]:
     """Describe what each expectation requires, in the author's own words where the scenario gives them."""
     requirements = {}
-    for expectation in every_expectation(cells):
+    for expectation in list_distinct_expectations(cells):
         if expectation.say:
-            requirements[expectation.id] = authors_text(expectation.required)
+            requirements[expectation.id] = wrap_author_text(expectation.required)
         else:
-            requirements[expectation.id] = with_names(cells[0], partial(requirement, expectation))
+            requirements[expectation.id] = localize_with_names(cells[0], partial(describe_requirement, expectation))
     return requirements
 
 
-def _resolve_plot(comparison: Comparison, plot: Plot) -> PlotShown:
+def _resolve_plot(comparison: Comparison, plot: Plot) -> PlotSpec:
     """Order a plot's cells by the first numeric setting that all cells sweep, on the axis `along` if it names one."""
     cells = comparison.cells
     axis = plot.along
     cell_order = tuple(cells)
-    for setting in numbers_of(comparison.scenario, cells):
+    for setting in find_numeric_settings(comparison.scenario, cells):
         if setting.is_everywhere and plot.along in {"", setting.axis}:
             axis = setting.axis
             cell_order = tuple(sorted(cells, key=setting.values.__getitem__))
             break
-    return PlotShown(x=plot.x.name, y=plot.y.name, along=axis, log=plot.log, order=cell_order)
+    return PlotSpec(x=plot.x.name, y=plot.y.name, along=axis, log=plot.log, order=cell_order)
 
 
 def _describe_fault_tolerance(cell: Scenario) -> LocalizedText:
     """Describe which faults the cell's consensus model tolerates, for each ledger if it has several."""
     promises = {
-        ledger.ledger: ledger_promise(ledger.consensus, ledger.governance).stored() for ledger in ledgers_of(cell)
+        ledger.ledger: describe_fault_tolerance(ledger.consensus, ledger.governance).stored()
+        for ledger in split_by_ledger(cell)
     }
     if not cell.ledgers:
         return promises[""]
@@ -165,20 +169,20 @@ def _collect_examples(comparison: Comparison) -> dict[str, dict[str, Example]]:
                 continue
             seed, finding = tally.example
             if finding.told is not None:
-                observed = localized(unpacked(finding.told))
+                observed = localize_sentence(unpack_finding(finding.told))
                 examples.setdefault(check.id, {})[tally.cell] = Example(seed, observed)
     return examples
 
 
-def _list_metric_values(comparison: Comparison, summary: ComparisonSummary) -> Iterator[Numbers]:
+def _list_metric_values(comparison: Comparison, summary: ComparisonSummary) -> Iterator[MetricValues]:
     for metric in summary.figures:
         for cell in comparison.cells:
             values = []
             for run in comparison.runs_of(cell):
                 value = run.figure(metric.name)
                 if value is not None:
-                    values.append((run.seed, number(value)))
-            yield Numbers(figure=metric.name, cell=cell, values=tuple(values))
+                    values.append((run.seed, to_json_number(value)))
+            yield MetricValues(figure=metric.name, cell=cell, values=tuple(values))
 
 
 def _list_failed_runs(comparison: Comparison, kept_runs: Collection[tuple[str, int]]) -> Iterator[BrokenRun]:
@@ -195,7 +199,7 @@ def _list_failed_runs(comparison: Comparison, kept_runs: Collection[tuple[str, i
             checks=tuple(failure.id for failure in failures),
             first_bad_us=min(failure_times_us, default=None),
             folder=f"{run.cell}/seed-{run.seed:02d}" if (run.cell, run.seed) in kept_runs else "",
-            command=reproduce(
+            command=format_reproduce_command(
                 scenario.path,
                 run.seed,
                 scenario.overrides,

@@ -24,48 +24,53 @@ import msgspec
 
 from ipchain.errors import UsageError
 from ipchain.experiment.advice.advice import Advice
-from ipchain.experiment.advice.search import advice_in
-from ipchain.experiment.comparisons.comparison import Comparison, again
-from ipchain.experiment.comparisons.finished_runs import DamagedRecord, FinishedRun, line_of, read_line
-from ipchain.report.advice.sheet import advice_files
-from ipchain.report.comparison.advised import advised_junit, advised_summary
-from ipchain.report.comparison.build_summary import comparison_summary
-from ipchain.report.comparison.data import ComparisonShown, gather_comparison
-from ipchain.report.comparison.junit import comparison_junit
-from ipchain.report.comparison.markdown import comparison_sheet
-from ipchain.report.comparison.page import sheet_of
+from ipchain.experiment.advice.search import derive_advice
+from ipchain.experiment.comparisons.comparison import Comparison, rebuild_comparison
+from ipchain.experiment.comparisons.finished_runs import (
+    DamagedRecord,
+    FinishedRun,
+    decode_cache_line,
+    encode_cache_line,
+)
+from ipchain.report.advice.sheet import render_advice_files
+from ipchain.report.comparison.advised import apply_advice_to_summary, format_advice_junit
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
+from ipchain.report.comparison.junit import format_comparison_junit
+from ipchain.report.comparison.markdown import format_comparison_markdown
+from ipchain.report.comparison.page import build_comparison_sheet
 from ipchain.report.comparison.summary import ComparedFrom, ComparisonSummary
-from ipchain.report.comparison.tables import comparison_tables
-from ipchain.report.folder import PAGE, SUMMARY, Contents, Outcome, PlaceTaken, write_at, write_new
-from ipchain.report.folder_names import place_for
+from ipchain.report.comparison.tables import build_comparison_tables
+from ipchain.report.folder import PAGE, SUMMARY, FolderContents, PlaceTaken, WriteOutcome, write_folder, write_new
+from ipchain.report.folder_names import choose_folder
 from ipchain.report.outcomes import encode_cell_verdicts
-from ipchain.report.page.sheet import sheet_figures, sheet_page
-from ipchain.report.provenance import Invocation, with_provenance
-from ipchain.report.result_folder import ResultFolder, peek, pieces
-from ipchain.report.run_files import scenario_files
-from ipchain.report.run_folder import old_readings
-from ipchain.report.tables import as_csv
+from ipchain.report.page.sheet import export_sheet_figures, render_sheet_page
+from ipchain.report.provenance import Invocation, append_provenance
+from ipchain.report.result_folder import ResultFolder, read_chunks, read_unverified_json
+from ipchain.report.run_files import list_scenario_files
+from ipchain.report.run_folder import list_legacy_overrides
+from ipchain.report.tables import encode_csv
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.visible_text import as_json
+from ipchain.sentences.visible_text import encode_json_file
 
-RECORDS: Final = "data/records.jsonl"
-SHOWN: Final = "data/comparison.json"
+RUN_RECORDS_FILE: Final = "data/records.jsonl"
+COMPARISON_PAGE_DATA_FILE: Final = "data/comparison.json"
 
 
 @dataclass(frozen=True, slots=True)
-class FiledComparison:
+class SavedComparison:
     """A saved comparison."""
 
     folder: Path
-    outcome: Outcome
+    outcome: WriteOutcome
     summary: ComparisonSummary
     advice: Advice | None = None
 
 
-def file_comparison(
+def save_comparison(
     comparison: Comparison,
     runs_folder: Path,
     invocation: Invocation,
@@ -73,40 +78,42 @@ def file_comparison(
     staging_folder: Path | None = None,
     language: Language | None = None,
     stored: Mapping[str, Advice] | None = None,
-) -> FiledComparison:
+) -> SavedComparison:
     """Write the comparison's folder below `runs_folder`, atomically. Raises ComputerError if writing fails.
 
     `staging_folder` holds the single runs to include, as `<cell>/seed-<seed>`. `language` is that of the page, by
     default the scenario's. `stored` holds earlier advice, keyed by the hash of its runs or by `encode_cell_verdicts`.
     It is used if this version would need other runs to give advice.
     """
-    base_summary = comparison_summary(comparison)
+    base_summary = summarize_comparison(comparison)
     stored = stored or {}
     advice = (
-        advice_in(comparison) or stored.get(base_summary.runs_sha256) or stored.get(encode_cell_verdicts(base_summary))
+        derive_advice(comparison)
+        or stored.get(base_summary.runs_sha256)
+        or stored.get(encode_cell_verdicts(base_summary))
     )
     if advice is not None:
-        base_summary = advised_summary(base_summary, advice)
+        base_summary = apply_advice_to_summary(base_summary, advice)
 
     while True:
-        target = place_for(runs_folder, comparison.scenario.name, None, partial(_may_replace, base_summary))
+        target = choose_folder(runs_folder, comparison.scenario.name, None, partial(_may_replace, base_summary))
         earlier_folder_name = target.passed[-1].name if target.passed else ""
         summary = msgspec.structs.replace(base_summary, beside=earlier_folder_name)
         staged_runs = _find_staged_runs(comparison, staging_folder)
         page_data = gather_comparison(comparison, summary, reproduce, staged_runs, language)
         files = _list_all_files(comparison, page_data, staging_folder, advice)
-        contents = with_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
+        contents = append_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
         try:
-            return FiledComparison(target.folder, write_at(target, contents), summary, advice)
+            return SavedComparison(target.folder, write_folder(target, contents), summary, advice)
         except PlaceTaken:
             continue
 
 
-def junit_of(summary: ComparisonSummary, advice: Advice | None, file: str, reproduce: str) -> bytes:
+def build_comparison_junit(summary: ComparisonSummary, advice: Advice | None, file: str, reproduce: str) -> bytes:
     """Build the JUnit file of a comparison, or of its advice if it gives any."""
     if advice is None:
-        return comparison_junit(summary, file, reproduce)
-    return advised_junit(summary, advice, file, reproduce)
+        return format_comparison_junit(summary, file, reproduce)
+    return format_advice_junit(summary, advice, file, reproduce)
 
 
 def write_analysis(comparison: Comparison, summary: ComparisonSummary, folder: Path, command: str) -> None:
@@ -123,30 +130,30 @@ def write_analysis(comparison: Comparison, summary: ComparisonSummary, folder: P
 
 def is_comparison(folder: Path) -> bool:
     """Return whether the folder holds a comparison, even a damaged one: its records or its summary suffice."""
-    return (folder / RECORDS).is_file() or peek(folder, SUMMARY, _StoredSummary) is not None
+    return (folder / RUN_RECORDS_FILE).is_file() or read_unverified_json(folder, SUMMARY, _StoredSummary) is not None
 
 
 def read_comparison(folder: Path) -> Comparison:
     """Load the comparison in a folder. Raises UsageError if there is none, or if it is damaged."""
     result_folder = ResultFolder(folder)
     summary = result_folder.json(SUMMARY, ComparisonSummary)
-    record_lines = result_folder.read(RECORDS, bytes.splitlines)
+    record_lines = result_folder.read(RUN_RECORDS_FILE, bytes.splitlines)
     source = result_folder.read("scenario.yaml", bytes)
     resolved_yaml = result_folder.read("scenario.resolved.yaml", bytes)
 
     runs = []
     try:
         for line_number, line in enumerate(record_lines, 1):
-            _, run = read_line(line, f"{folder / RECORDS}:{line_number}")
+            _, run = decode_cache_line(line, f"{folder / RUN_RECORDS_FILE}:{line_number}")
             runs.append(run)
     except DamagedRecord as error:
         raise UsageError(f"{error.place} is damaged ({error.why}); run the comparison again") from error
 
     origin = summary.made_from
-    overrides = (*origin.overrides, *old_readings(result_folder))
+    overrides = (*origin.overrides, *list_legacy_overrides(result_folder))
     text = ScenarioText(origin.scenario, origin.scenario, source, result_folder.inputs(), overrides, allow_large=True)
     text = msgspec.structs.replace(text, stored_registers=result_folder.stored_registers())
-    return again(
+    return rebuild_comparison(
         load_stored(text, resolved_yaml),
         tuple(runs),
         cells=origin.cells,
@@ -169,7 +176,7 @@ class _StoredSummary(msgspec.Struct):
 
 def _may_replace(new_summary: ComparisonSummary, folder: Path) -> bool:
     """Return whether the folder holds the same comparison, or a subset of it, and may therefore be overwritten."""
-    old_summary = peek(folder, SUMMARY, _StoredSummary)
+    old_summary = read_unverified_json(folder, SUMMARY, _StoredSummary)
     if old_summary is None:
         return False
 
@@ -198,46 +205,49 @@ def _find_staged_runs(comparison: Comparison, staging_folder: Path | None) -> se
     }
 
 
-def _list_result_files(page_data: ComparisonShown) -> Contents:
+def _list_result_files(page_data: ComparisonPageData) -> FolderContents:
     """Yield the page, its charts and its data, and the summaries."""
-    sheet = sheet_of(page_data, page_data.language)
-    yield PAGE, (sheet_page(sheet, page_data.language, page_data.writer),)
-    for name, chart in sheet_figures(sheet, page_data.language):
+    sheet = build_comparison_sheet(page_data, page_data.language)
+    yield PAGE, (render_sheet_page(sheet, page_data.language, page_data.writer),)
+    for name, chart in export_sheet_figures(sheet, page_data.language):
         yield f"data/{name}", (chart,)
-    yield SUMMARY, (as_json(page_data.summary),)
-    yield "summary.md", (comparison_sheet(page_data.summary, page_data.command).encode(),)
-    yield SHOWN, (as_json(page_data, indented=False),)
+    yield SUMMARY, (encode_json_file(page_data.summary),)
+    yield "summary.md", (format_comparison_markdown(page_data.summary, page_data.command).encode(),)
+    yield COMPARISON_PAGE_DATA_FILE, (encode_json_file(page_data, indented=False),)
 
 
-def _list_advice_files(page_data: ComparisonShown, advice: Advice) -> Contents:
+def _list_advice_files(page_data: ComparisonPageData, advice: Advice) -> FolderContents:
     """Yield the result files of a comparison that gives advice. The advice's page replaces the comparison's."""
-    for name, content in advice_files(advice, page_data.language):
+    for name, content in render_advice_files(advice, page_data.language):
         yield name, (content,)
-    yield SUMMARY, (as_json(page_data.summary),)
-    yield SHOWN, (as_json(page_data, indented=False),)
+    yield SUMMARY, (encode_json_file(page_data.summary),)
+    yield COMPARISON_PAGE_DATA_FILE, (encode_json_file(page_data, indented=False),)
 
 
 def _list_all_files(
-    comparison: Comparison, page_data: ComparisonShown, staging_folder: Path | None, advice: Advice | None
-) -> Contents:
+    comparison: Comparison, page_data: ComparisonPageData, staging_folder: Path | None, advice: Advice | None
+) -> FolderContents:
     scenario = comparison.scenario
     if advice is None:
         yield from _list_result_files(page_data)
     else:
         yield from _list_advice_files(page_data, advice)
-    yield "junit.xml", (junit_of(page_data.summary, advice, PurePath(scenario.path).name, page_data.command),)
-    yield from scenario_files(scenario, dump_resolved_yaml(scenario).encode())
+    yield (
+        "junit.xml",
+        (build_comparison_junit(page_data.summary, advice, PurePath(scenario.path).name, page_data.command),),
+    )
+    yield from list_scenario_files(scenario, dump_resolved_yaml(scenario).encode())
 
-    for table in comparison_tables(comparison):
-        yield f"data/{table.name}.csv", (as_csv(table),)
-    yield RECORDS, (_encode_record(run) for run in comparison.runs)
+    for table in build_comparison_tables(comparison):
+        yield f"data/{table.name}.csv", (encode_csv(table),)
+    yield RUN_RECORDS_FILE, (_encode_record(run) for run in comparison.runs)
 
     for name, cell in comparison.cells.items():
         yield f"{name}/scenario.resolved.yaml", (dump_resolved_yaml(cell).encode(),)
     if staging_folder is not None:
         for path in sorted(path for path in staging_folder.rglob("*") if path.is_file()):
-            yield path.relative_to(staging_folder).as_posix(), pieces(path)
+            yield path.relative_to(staging_folder).as_posix(), read_chunks(path)
 
 
 def _encode_record(run: FinishedRun) -> bytes:
-    return line_of(f"{run.cell}/{run.seed}", run)
+    return encode_cache_line(f"{run.cell}/{run.seed}", run)

@@ -3,24 +3,24 @@
 from collections.abc import Iterator
 
 from ipchain.report.comparison.alerts import find_cell_alerts
-from ipchain.report.comparison.answer import answer_of
+from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.comparison.wording import count_of
+from ipchain.report.comparison.wording import describe_check_result
 from ipchain.report.github import format_annotation
-from ipchain.report.markdown import VERDICTS
+from ipchain.report.markdown import VERDICT_LABELS
 
 
 def format_annotations(summary: ComparisonSummary, path: str) -> Iterator[str]:
     """Yield workflow commands: the answer, each required check that fails in a cell, and the alerts."""
-    answer = answer_of(summary)
+    answer = build_comparison_answer(summary)
     answer_command = "notice" if answer.register == "whole" else "warning"
     yield format_annotation(answer_command, path, 1, summary.title, answer.text())
 
     for check in summary.checks:
         for cell_result in check.cells:
             if check.needed and cell_result.verdict != "holds" and not check.is_idle_in(cell_result):
-                title = f"{check.id}: {VERDICTS[cell_result.verdict].lower()}"
-                text = f"{cell_result.cell}: {count_of(check, cell_result)} (required: {check.required})"
+                title = f"{check.id}: {VERDICT_LABELS[cell_result.verdict].lower()}"
+                text = f"{cell_result.cell}: {describe_check_result(check, cell_result)} (required: {check.required})"
                 yield format_annotation("error", path, check.line, title, text)
 
     for cell, alerts in find_cell_alerts(summary).items():

@@ -4,17 +4,17 @@ Each cell (one combination of variants) is a test suite. Each check, over all ru
 """
 
 from ipchain.report.comparison.alerts import find_cell_alerts
-from ipchain.report.comparison.answer import answer_of, registers_of
+from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.summary import CheckInCell, CheckTold, ComparisonSummary
-from ipchain.report.comparison.wording import count_of
-from ipchain.report.junit import Case, alert_case, document, suite_element
+from ipchain.report.comparison.wording import describe_check_result
+from ipchain.report.junit import JUnitCase, build_alert_case, build_suite_element, serialize_suites
 from ipchain.sentences.visible_text import escape_controls
 
 
-def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> bytes:
+def format_comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> bytes:
     """Format the JUnit file. `file` is the scenario's path as CI should show it; `reproduce` is a command line."""
-    answer = answer_of(summary).text()
-    registers = registers_of(summary)
+    answer = build_comparison_answer(summary).text()
+    registers = find_register_states(summary)
     alerts = find_cell_alerts(summary)
 
     suites = []
@@ -36,15 +36,15 @@ def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> b
             for cell_result in check.cells
             if cell_result.cell == cell.name
         ]
-        cases += [alert_case(alert, file, answer, f"reproduce: {reproduce}") for alert in alerts[cell.name]]
+        cases += [build_alert_case(alert, file, answer, f"reproduce: {reproduce}") for alert in alerts[cell.name]]
         suite_name = f"{summary.made_from.scenario} [{cell.name}]"
-        suites.append(suite_element(suite_name, properties, cases, escape_controls(answer)))
-    return document(suites)
+        suites.append(build_suite_element(suite_name, properties, cases, escape_controls(answer)))
+    return serialize_suites(suites)
 
 
-def _build_test_case(check: CheckTold, cell_result: CheckInCell, file: str, reproduce: str) -> Case:
-    observed = count_of(check, cell_result)
-    return Case(
+def _build_test_case(check: CheckTold, cell_result: CheckInCell, file: str, reproduce: str) -> JUnitCase:
+    observed = describe_check_result(check, cell_result)
+    return JUnitCase(
         id=check.id,
         file=file,
         line=check.line,

@@ -12,17 +12,17 @@ from pathlib import Path
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.runner import run
-from ipchain.report.folder import ready
+from ipchain.report.folder import prepare_runs_folder
 from ipchain.report.provenance import Stopwatch
-from ipchain.report.run_files import file_run
+from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import cell_of, text_of
-from ipchain.scenario.sections.comparison import CellCoordinates
+from ipchain.scenario.loader import load_cell, to_scenario_text
+from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.sentences.catalogue import Language
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class RerunJob:
     """A run to repeat and keep, as plain values for a worker. `stage` is the staging folder of all cells."""
 
     text: ScenarioText
@@ -37,18 +37,18 @@ class Wanted:
     stage: Path
 
 
-def wanted(
+def plan_rerun_jobs(
     comparison: Comparison,
     runs: Iterable[tuple[str, int]],
     staging_folder: Path,
     command: tuple[str, ...],
     language: Language | None,
-) -> tuple[Wanted, ...]:
+) -> tuple[RerunJob, ...]:
     """Build a job for each of the `runs`, which are given as cell name and seed."""
     finished_runs = {(run.cell, run.seed): run for run in comparison.runs}
-    text = text_of(comparison.scenario, allow_large=True)
+    text = to_scenario_text(comparison.scenario, allow_large=True)
     return tuple(
-        Wanted(
+        RerunJob(
             text,
             comparison.cells[cell].cell,
             cell,
@@ -64,29 +64,29 @@ def wanted(
     )
 
 
-def keep(job: Wanted) -> None:
+def rerun_and_store(job: RerunJob) -> None:
     """Repeat the run and store it as `<stage>/<cell>/seed-<seed>`.
 
     Raises InvariantViolation if the trace differs, ComputerError if writing fails.
     """
     cell_folder = job.stage / job.cell
-    ready(cell_folder)
+    prepare_runs_folder(cell_folder)
 
     stopwatch = Stopwatch()
-    scenario = replace(cell_of(job.text, job.choice), seed=job.seed)
+    scenario = replace(load_cell(job.text, job.choice), seed=job.seed)
     result = run(scenario, signatures="ed25519" if job.signatures == "ed25519" else "ideal", strict=job.strict)
     if result.digest != job.trace_sha256:
         invariant = "run.same-seed-same-trace"
         raise InvariantViolation(invariant, cell=job.cell, seed=job.seed, before=job.trace_sha256, now=result.digest)
 
     invocation = stopwatch.invocation(*job.command)
-    saved_run = file_run(result, cell_folder, invocation, keep_trace=True, language=job.language)
+    saved_run = write_run_folder(result, cell_folder, invocation, keep_trace=True, language=job.language)
     try:
         saved_run.folder.rename(cell_folder / f"seed-{job.seed:02d}")
     except OSError as error:
         raise ComputerError(f"cannot keep a run in {cell_folder}: {error.strerror}") from error
 
 
-def gone(staging_folder: Path) -> None:
+def remove_staging_folder(staging_folder: Path) -> None:
     """Remove the staging folder after its runs were stored with the comparison."""
     shutil.rmtree(staging_folder, ignore_errors=True)

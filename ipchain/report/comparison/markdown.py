@@ -7,17 +7,17 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.answers.model import RegisterState
-from ipchain.report.comparison.answer import answer_of, registers_of
+from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.summary import CellTold, ComparisonSummary, OnlyOne
 from ipchain.report.comparison.wording import (
-    assumptions,
-    cells_told,
-    change,
-    count_of,
-    difference_row,
-    figure_row,
-    interval,
-    verdict_word,
+    describe_check_result,
+    describe_passing_cells,
+    format_difference_row,
+    format_estimate_row,
+    format_interval,
+    format_signed_amount,
+    format_verdict_label,
+    list_assumptions,
 )
 from ipchain.report.document.blocks import (
     AuthorText,
@@ -32,16 +32,16 @@ from ipchain.report.document.blocks import (
     Table,
     Verbatim,
 )
-from ipchain.report.document.markdown import as_markdown
-from ipchain.report.markdown import VERDICTS
+from ipchain.report.document.markdown import render_markdown
+from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
 
 
-def comparison_sheet(summary: ComparisonSummary, reproduce: str) -> str:
+def format_comparison_markdown(summary: ComparisonSummary, reproduce: str) -> str:
     """Format the comparison as Markdown, with one sentence per line. `reproduce` is the command that reruns it."""
-    return as_markdown(_build_blocks(summary, reproduce))
+    return render_markdown(_build_blocks(summary, reproduce))
 
 
 def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]:
@@ -55,7 +55,7 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     yield from _build_metric_blocks(summary)
 
     yield Heading("What these figures rest on", level=2)
-    yield Bullets(tuple(assumptions(summary)))
+    yield Bullets(tuple(list_assumptions(summary)))
 
     yield Heading("How to reproduce this comparison", level=2)
     yield Command(reproduce)
@@ -65,10 +65,10 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
 
 
 def _build_answer_blocks(summary: ComparisonSummary) -> Iterator[Block]:
-    answer = answer_of(summary)
+    answer = build_comparison_answer(summary)
     yield Lines([Strong(sentence.en) for sentence in answer.sentences])
 
-    verdict = Strong(verdict_word(summary.verdict, answer.register)), f": {cells_told(summary)}."
+    verdict = Strong(format_verdict_label(summary.verdict, answer.register)), f": {describe_passing_cells(summary)}."
     left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
     yield Lines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
     yield Paragraph(AuthorText(summary.description))
@@ -80,7 +80,7 @@ def _build_answer_blocks(summary: ComparisonSummary) -> Iterator[Block]:
 
 
 def _build_cell_table(summary: ComparisonSummary) -> Table:
-    registers = registers_of(summary)
+    registers = find_register_states(summary)
     rows = []
     for cell in summary.cells:
         verdict = _format_cell_verdict(summary, cell, registers[cell.name])
@@ -91,7 +91,7 @@ def _build_cell_table(summary: ComparisonSummary) -> Table:
 def _format_cell_verdict(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
     violated_ids = summary.broken_in(cell)
     caveat = "; " + say("broke", checks=", ".join(violated_ids)) if violated_ids else ""
-    return f"{verdict_word(cell.verdict, register)}{caveat}"
+    return f"{format_verdict_label(cell.verdict, register)}{caveat}"
 
 
 def _build_check_table(summary: ComparisonSummary) -> Table:
@@ -99,8 +99,10 @@ def _build_check_table(summary: ComparisonSummary) -> Table:
     for check in summary.checks:
         severity_note = "" if check.needed else " (should)"
         for cell_result in check.cells:
-            verdict = f"{VERDICTS[cell_result.verdict]}{severity_note}"
-            rows.append((verdict, check.id, cell_result.cell, count_of(check, cell_result), check.required))
+            verdict = f"{VERDICT_LABELS[cell_result.verdict]}{severity_note}"
+            rows.append(
+                (verdict, check.id, cell_result.cell, describe_check_result(check, cell_result), check.required)
+            )
     return Table(("Verdict", "Check", "Cell", "Observed", "Required"), rows)
 
 
@@ -114,7 +116,7 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
         estimate_rows = []
         for estimate in metric.cells:
             more_runs = "" if estimate.more_runs is None else str(estimate.more_runs)
-            estimate_rows.append((*figure_row(metric, estimate), more_runs))
+            estimate_rows.append((*format_estimate_row(metric, estimate), more_runs))
         yield Table(
             ("Cell", "Runs", "Mean", interval_heading, "Median", "Least to greatest", "More runs for 5 %"),
             estimate_rows,
@@ -122,7 +124,7 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
 
         if metric.differences:
             headings = (f"Less {summary.baseline}", "Pairs", "Difference", interval_heading, "p, adjusted")
-            yield Table(headings, [difference_row(metric, difference) for difference in metric.differences])
+            yield Table(headings, [format_difference_row(metric, difference) for difference in metric.differences])
 
         effect_rows = [
             _format_effect_row(effect, metric.unit) for effect in summary.only if effect.figure == metric.name
@@ -136,6 +138,6 @@ def _format_effect_row(effect: OnlyOne, unit: str) -> tuple[str, ...]:
     return (
         f"{effect.axis}: {effect.before} to {effect.after}",
         ", ".join(effect.same.values()),
-        "" if mean_change.value is None else change(mean_change.value, unit),
-        interval(mean_change, unit, signed=True),
+        "" if mean_change.value is None else format_signed_amount(mean_change.value, unit),
+        format_interval(mean_change, unit, signed=True),
     )

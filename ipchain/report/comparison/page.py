@@ -12,14 +12,14 @@ from datetime import date
 from fractions import Fraction
 from typing import Final
 
-from ipchain.answers.layout import Explained
+from ipchain.answers.layout import QuestionLayout
 from ipchain.names import SECOND
-from ipchain.report.charts.svg import width_of
+from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison import page_checks, page_figures
-from ipchain.report.comparison.answer import answer_of
-from ipchain.report.comparison.data import ComparisonShown
+from ipchain.report.comparison.answer import build_comparison_answer
+from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
-from ipchain.report.data.localized import authors_text
+from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
     Bullets,
@@ -34,14 +34,14 @@ from ipchain.report.document.blocks import (
     Paragraph,
     Table,
 )
-from ipchain.report.page.frame import AskedShown, PageSection, Top
-from ipchain.report.page.setting import transport_key
-from ipchain.report.page.sheet import Sheet, sheet_page
-from ipchain.report.page.verdict import territorial
+from ipchain.report.page.frame import HeaderQuestion, PageHeader, PageSection
+from ipchain.report.page.setting import choose_transport_key
+from ipchain.report.page.sheet import Sheet, render_sheet_page
+from ipchain.report.page.verdict import translate_territorial_note
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 
 _EARLY_END_KEYS: Final[Mapping[str, str]] = {
     "interrupted": "comparison.interrupted",
@@ -60,17 +60,17 @@ _MAX_HEADLINE_WIDTH_EM: Final = 70
 """About two lines."""
 
 
-def comparison_page(page_data: ComparisonShown, language: Language) -> bytes:
+def render_comparison_page(page_data: ComparisonPageData, language: Language) -> bytes:
     """Render the page in UTF-8. The same comparison always gives the same bytes."""
-    return sheet_page(sheet_of(page_data, language), language, page_data.writer)
+    return render_sheet_page(build_comparison_sheet(page_data, language), language, page_data.writer)
 
 
-def sheet_of(page_data: ComparisonShown, language: Language) -> Sheet:
+def build_comparison_sheet(page_data: ComparisonPageData, language: Language) -> Sheet:
     """Build the content of the page in one language."""
     words = Localizer(language)
     summary = page_data.summary
     origin = summary.made_from
-    answer = answer_of(summary)
+    answer = build_comparison_answer(summary)
 
     # The caveats begin with the inconclusive differences, which may be many. Those move to the differences' section.
     overflow_caveats = answer.unknown[:-_MAX_VISIBLE_CAVEATS]
@@ -82,17 +82,17 @@ def sheet_of(page_data: ComparisonShown, language: Language) -> Sheet:
 
     sections: tuple[tuple[str, str, Iterable[Block]], ...] = (
         ("differences", "compared.title-differences", difference_blocks),
-        ("figures", "comparison.title-figures", page_figures.fold(page_data, words)),
-        ("only", "comparison.title-only", page_figures.only(page_data, words)),
-        ("checks", "comparison.title-checks", page_checks.fold(page_data, words)),
-        ("broken", "comparison.title-seeds", page_checks.broken(page_data, words)),
+        ("figures", "comparison.title-figures", page_figures.build_metric_section(page_data, words)),
+        ("only", "comparison.title-only", page_figures.build_single_axis_section(page_data, words)),
+        ("checks", "comparison.title-checks", page_checks.build_check_section(page_data, words)),
+        ("broken", "comparison.title-seeds", page_checks.build_failed_runs_section(page_data, words)),
         ("method", "comparison.title-measured", _build_method_blocks(page_data, words)),
         ("setting", "setting.title", _build_setting_blocks(page_data, words)),
         ("reproduce", "comparison.title-reproduce", _build_reproduce_blocks(page_data, words)),
     )
     return Sheet(
         top=_build_header(summary, answer, words),
-        tables=(*page_figures.plots(page_data, words), _build_grid(page_data, words)),
+        tables=(*page_figures.draw_plots(page_data, words), _build_grid(page_data, words)),
         notes=(
             (words.say("comparison.ask-caution"), page_data.cautions),
             (words.say("comparison.ask-unknown"), visible_caveats),
@@ -111,7 +111,7 @@ def _build_section(name: str, title: str, content: Iterable[Block]) -> PageSecti
     return PageSection(name, title, blocks, on_paper=is_printed)
 
 
-def _build_header(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Top:
+def _build_header(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> PageHeader:
     """Build the top of the page: the headline, the questions with their answers, and labelled lines below them."""
     question_texts = {question.question.en for question in summary.questions}
     answered_questions = []
@@ -121,7 +121,7 @@ def _build_header(summary: ComparisonSummary, answer: ComparisonAnswer, words: L
         if sentence.en in question_texts:
             reply = words.said(next(sentences))  # each question is followed by its answer
             reply_sentences = tuple(LocalizedText(text) for text in _SENTENCE_END.split(reply))
-            answered_questions.append(AskedShown(Explained(sentence, reply_sentences, (), (), (), ()), "", ()))
+            answered_questions.append(HeaderQuestion(QuestionLayout(sentence, reply_sentences, (), (), (), ()), "", ()))
         else:
             statements.append(_split_off_warning(words.said(sentence), summary, words))
 
@@ -138,8 +138,8 @@ def _build_header(summary: ComparisonSummary, answer: ComparisonAnswer, words: L
         lines.append((words.say("verdict.expected"), expectations_met))
     lines.append((words.say("verdict.note"), words.sentences(*_list_notes(summary, words))))
 
-    return Top(
-        tab=f"{answer.tab(words.language)} · {translated(summary.title, words.language)}",
+    return PageHeader(
+        tab=f"{answer.tab(words.language)} · {translate_text(summary.title, words.language)}",
         question=summary.title,
         answer=_split_headline(headline),
         asked=answered_questions,
@@ -153,7 +153,7 @@ def _split_headline(headline: str) -> tuple[str, ...]:
     """Split a long headline after the last clause that fits. The second part is set in smaller type."""
     clause_ends = [match.end() for match in _CLAUSE_END.finditer(headline)]
     clause_ends.append(len(headline))
-    fitting_ends = [end for end in clause_ends if width_of(headline[:end], 1) <= _MAX_HEADLINE_WIDTH_EM]
+    fitting_ends = [end for end in clause_ends if estimate_text_width(headline[:end], 1) <= _MAX_HEADLINE_WIDTH_EM]
     split_at = max(fitting_ends, default=clause_ends[0])
     parts = (headline[:split_at].rstrip(), headline[split_at:])
     return tuple(part for part in parts if part)
@@ -177,18 +177,18 @@ def _list_notes(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
         yield words.say("comparison.left-over", count=summary.left_over, total=summary.runs + summary.left_over)
     if summary.strict:
         yield words.say("verdict.strict")
-    yield from territorial(summary.note, words)
+    yield from translate_territorial_note(summary.note, words)
 
 
-def _build_grid(page_data: ComparisonShown, words: Localizer) -> Grid:
+def _build_grid(page_data: ComparisonPageData, words: Localizer) -> Grid:
     """Build the overview grid, with a row for each cell and columns for its checks and metrics."""
     summary = page_data.summary
-    metric_columns, metric_note = page_figures.columns(page_data, words)
-    columns = (*page_checks.columns(page_data, words), *metric_columns)
+    metric_columns, metric_note = page_figures.build_metric_columns(page_data, words)
+    columns = (*page_checks.build_check_columns(page_data, words), *metric_columns)
     headings = [heading for heading, _ in columns]
 
     rows = []
-    for cell, display_name in page_figures.cell_names(summary, words).items():
+    for cell, display_name in page_figures.build_cell_display_names(summary, words).items():
         is_baseline = cell == summary.baseline and len(summary.cells) > 1
         remark = words.say("comparison.baseline") if is_baseline else ""
         rows.append(GridRow(display_name, [results[cell] for _, results in columns], remark))
@@ -218,7 +218,7 @@ def _build_titled_list(title_key: str, items: Sequence[Content], words: Localize
     return (Heading(words.say(title_key)), Bullets(items)) if items else ()
 
 
-def _build_method_blocks(page_data: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
+def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:
     """Explain the statistical assumptions, and which faults the consensus model of each cell tolerates."""
     summary = page_data.summary
     assumptions = (
@@ -229,10 +229,10 @@ def _build_method_blocks(page_data: ComparisonShown, words: Localizer) -> tuple[
     )
 
     cells_by_tolerance: dict[str, list[str]] = {}
-    for cell, display_name in page_figures.cell_names(summary, words).items():
+    for cell, display_name in page_figures.build_cell_display_names(summary, words).items():
         cells_by_tolerance.setdefault(words.said(page_data.withstands[cell]), []).append(display_name)
     tolerance_rows = [
-        (page_checks.some(names, len(summary.cells), words), tolerance)
+        (page_checks.list_cell_names(names, len(summary.cells), words), tolerance)
         for tolerance, names in cells_by_tolerance.items()
     ]
 
@@ -261,14 +261,14 @@ def _describe_warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[
         yield words.say("comparison.warm-up-unsettled", count=warm_up.unsettled, total=examined_runs)
 
 
-def _build_setting_blocks(page_data: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
+def _build_setting_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:
     """Describe the scenario and its axes, and list the comparison's hashes and files."""
     summary = page_data.summary
     origin = summary.made_from
     facts = (
         *((words.say("comparison.fact-axis", axis=axis.key), words.list(axis.variants)) for axis in summary.axes),
         (words.say("page.fact-date"), words.date(date.fromisoformat(page_data.calendar))),
-        (words.say("page.fact-transport"), words.say(transport_key(origin.transport))),
+        (words.say("page.fact-transport"), words.say(choose_transport_key(origin.transport))),
         (words.say("page.fact-overrides"), " · ".join(origin.overrides)),
     )
     digests = (
@@ -285,7 +285,7 @@ def _build_setting_blocks(page_data: ComparisonShown, words: Localizer) -> tuple
     )
     return (
         Finding(origin.scenario),
-        Paragraph(summary.description and authors_text(summary.description)),
+        Paragraph(summary.description and wrap_author_text(summary.description)),
         Facts([(label, value) for label, value in facts if value], "facts"),
         Heading(words.say("comparison.hashes-caption")),
         Facts(digests, "rows"),
@@ -294,7 +294,7 @@ def _build_setting_blocks(page_data: ComparisonShown, words: Localizer) -> tuple
     )
 
 
-def _build_reproduce_blocks(page_data: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
-    seeds = page_checks.seeds_named(page_data.summary.made_from.seeds, words)
+def _build_reproduce_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:
+    seeds = page_checks.list_seeds(page_data.summary.made_from.seeds, words)
     finding = words.say("comparison.played", runs=page_data.summary.runs, seeds=seeds)
     return Finding(finding), Command(page_data.command, "reproduce-heading")

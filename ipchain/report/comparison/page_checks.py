@@ -10,12 +10,12 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.answers.model import RegisterState
-from ipchain.metrics.binomial import per_cent
-from ipchain.report.comparison.answer import registers_of
-from ipchain.report.comparison.data import BrokenRun, ComparisonShown
-from ipchain.report.comparison.page_figures import Column, cell_names
+from ipchain.metrics.binomial import format_share_as_percent
+from ipchain.report.comparison.answer import find_register_states
+from ipchain.report.comparison.data import BrokenRun, ComparisonPageData
+from ipchain.report.comparison.page_figures import GridColumn, build_cell_display_names
 from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold
-from ipchain.report.data.localized import authors_text
+from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
     Code,
@@ -27,10 +27,10 @@ from ipchain.report.document.blocks import (
     Paragraph,
     Table,
     add_notes,
-    badge,
+    build_badge,
 )
 from ipchain.report.page.words import Localizer
-from ipchain.report.summary import BREAKABLE
+from ipchain.report.summary import INVARIANT_CHECK_KINDS
 
 _REGISTER_STATE_KEYS: Final[Mapping[RegisterState, str]] = {
     "split": "comparison.register-split",
@@ -43,10 +43,10 @@ _MAX_FAILED_RUNS_PER_CELL: Final = 3
 """By default, this many failed runs of each cell are kept with a page of their own."""
 
 
-def columns(page_data: ComparisonShown, words: Localizer) -> Iterator[Column]:
+def build_check_columns(page_data: ComparisonPageData, words: Localizer) -> Iterator[GridColumn]:
     """Yield the grid's columns: the register if it failed anywhere, the first failed expectations, and all the rest."""
     summary = page_data.summary
-    registers = registers_of(summary)
+    registers = find_register_states(summary)
     register_fields = {
         cell.name: _build_register_field(page_data, cell, registers[cell.name], words) for cell in summary.cells
     }
@@ -54,7 +54,9 @@ def columns(page_data: ComparisonShown, words: Localizer) -> Iterator[Column]:
         yield words.say("comparison.head-register"), register_fields
 
     failed_expectations = [
-        check for check in summary.checks if check.kind not in BREAKABLE and not check.built_in and _has_failed(check)
+        check
+        for check in summary.checks
+        if check.kind not in INVARIANT_CHECK_KINDS and not check.built_in and _has_failed(check)
     ]
     failed_expectations.sort(key=lambda check: not check.needed)
     featured_checks = failed_expectations[:_MAX_FAILED_CHECK_COLUMNS]
@@ -74,7 +76,7 @@ def columns(page_data: ComparisonShown, words: Localizer) -> Iterator[Column]:
 
 
 def _build_register_field(
-    page_data: ComparisonShown, cell: CellTold, register: RegisterState, words: Localizer
+    page_data: ComparisonPageData, cell: CellTold, register: RegisterState, words: Localizer
 ) -> GridCell:
     if not cell.runs:
         return GridCell(words.say("comparison.word-untested"))
@@ -86,7 +88,7 @@ def _build_register_field(
     return GridCell(words.say("comparison.register-whole"), ok=True)
 
 
-def _build_check_column(page_data: ComparisonShown, check: CheckTold, words: Localizer) -> Column:
+def _build_check_column(page_data: ComparisonPageData, check: CheckTold, words: Localizer) -> GridColumn:
     not_applicable = GridCell(words.say("comparison.not-here"))
     fields = {cell.name: not_applicable for cell in page_data.summary.cells}
     for result in check.cells:
@@ -101,7 +103,7 @@ def _has_failed(check: CheckTold) -> bool:
     return any(result.verdict == "does-not-hold" for result in check.cells)
 
 
-def _find_failed_run_page(page_data: ComparisonShown, cell: str, check_id: str = "") -> str:
+def _find_failed_run_page(page_data: ComparisonPageData, cell: str, check_id: str = "") -> str:
     """Find the page of the cell's first kept run that failed this check, or any check. Empty if there is none."""
     for run in page_data.broken:
         if run.folder and run.cell == cell and (not check_id or check_id in run.checks):
@@ -137,9 +139,9 @@ def _build_tally_field(results: Sequence[CheckInCell], link: str, words: Localiz
     return GridCell(words.say("comparison.all-hold", count=total), ok=True)
 
 
-def fold(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+def build_check_section(page_data: ComparisonPageData, words: Localizer) -> Iterator[Block]:
     """Yield the section with a row for each check. Built-in guarantees that never failed are collapsed separately."""
-    display_names = cell_names(page_data.summary, words)
+    display_names = build_cell_display_names(page_data.summary, words)
     checks = [check for check in page_data.summary.checks if any(map(_was_applicable, check.cells))]
     failed_count = sum(map(_has_failed, checks))
     passed_count = sum(map(_holds_wherever_applicable, checks))
@@ -186,10 +188,10 @@ def _holds_wherever_applicable(check: CheckTold) -> bool:
 
 
 def _format_share(share: float, words: Localizer) -> str:
-    return words.units(per_cent(Fraction(share)))
+    return words.units(format_share_as_percent(Fraction(share)))
 
 
-def _describe_requirement(page_data: ComparisonShown, check: CheckTold, words: Localizer) -> Content:
+def _describe_requirement(page_data: ComparisonPageData, check: CheckTold, words: Localizer) -> Content:
     """Describe what a check requires, with the author's reason, its id, and remarks such as its line in the file."""
     remarks = [] if check.needed else [words.say("comparison.wish")]
     if check.runs != "all":
@@ -202,13 +204,13 @@ def _describe_requirement(page_data: ComparisonShown, check: CheckTold, words: L
     requirements = page_data.promised if check.built_in else page_data.required
     return add_notes(
         requirements[check.id],
-        authors_text(check.why) if check.why else None,
+        wrap_author_text(check.why) if check.why else None,
         (Code(check.id), *(f" · {remark}" for remark in remarks)),
     )
 
 
 def _describe_results(
-    page_data: ComparisonShown, check: CheckTold, display_names: Mapping[str, str], words: Localizer
+    page_data: ComparisonPageData, check: CheckTold, display_names: Mapping[str, str], words: Localizer
 ) -> Iterator[Content]:
     """Yield a paragraph for each group of cells with equal verdict and counts, with an example from the first."""
     cells_by_result: dict[tuple[str, str], list[str]] = {}
@@ -217,7 +219,7 @@ def _describe_results(
 
     for (verdict, counts), cells in cells_by_result.items():
         names = [display_names[cell] for cell in cells]
-        verdict_badge = badge(verdict, some(names, len(display_names), words))
+        verdict_badge = build_badge(verdict, list_cell_names(names, len(display_names), words))
         example = page_data.examples.get(check.id, {}).get(cells[0])
         example_note: Content = ""
         if example:
@@ -229,7 +231,7 @@ def _describe_counts(check: CheckTold, result: CheckInCell, words: Localizer) ->
     """Say in which runs of a cell a check failed, and how many runs did not test it or never started."""
     sentences = [_describe_failure_count(check, result, words)]
     if result.broke and result.held:
-        sentences.append(words.say("comparison.seeds", seeds=seeds_named(result.broke_seeds, words)))
+        sentences.append(words.say("comparison.seeds", seeds=list_seeds(result.broke_seeds, words)))
     if result.untested and result.held + result.broke:
         sentences.append(words.say("comparison.untested-more", count=result.untested))
     if result.left_over:
@@ -252,13 +254,13 @@ def _describe_failure_count(check: CheckTold, result: CheckInCell, words: Locali
     return words.say("comparison.broke", count=result.broke, total=tested_count)
 
 
-def broken(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+def build_failed_runs_section(page_data: ComparisonPageData, words: Localizer) -> Iterator[Block]:
     """Yield the section with the first failed runs of each cell, their pages, and the commands that reproduce them."""
     failed_runs = page_data.broken
     if not failed_runs:
         return
 
-    display_names = cell_names(page_data.summary, words)
+    display_names = build_cell_display_names(page_data.summary, words)
     count_by_cell = Counter[str]()
     rows = []
     for run in failed_runs:
@@ -282,14 +284,14 @@ def broken(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
         yield Paragraph(words.say("page.more-left-out", count=omitted_count, file="data/runs.csv"), "note")
 
 
-def some(names: Sequence[str], cell_count: int, words: Localizer) -> str:
+def list_cell_names(names: Sequence[str], cell_count: int, words: Localizer) -> str:
     """List cells by name, or say "every cell" if they are all of several. A long list is truncated."""
     if cell_count > 1 and len(names) == cell_count:
         return words.say("comparison.every-cell")
     return _join_truncated(names, words)
 
 
-def seeds_named(seeds: Sequence[int], words: Localizer) -> str:
+def list_seeds(seeds: Sequence[int], words: Localizer) -> str:
     """List seeds, as a range such as `1 to 30` if they are consecutive. A long list is truncated."""
     if len(seeds) > 2 and list(seeds) == list(range(seeds[0], seeds[0] + len(seeds))):
         return words.say("comparison.between", low=str(seeds[0]), high=str(seeds[-1]))

@@ -8,14 +8,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from ipchain.metrics.statistics import Why
-from ipchain.report.charts.scale import rounded
-from ipchain.report.charts.scatter import Dimension, Point, Range, scatter
-from ipchain.report.comparison.answer import figure_name
-from ipchain.report.comparison.contrasts import telling_figures
-from ipchain.report.comparison.data import ComparisonShown, PlotShown
+from ipchain.report.charts.formatting import format_rounded_amount
+from ipchain.report.charts.scatter import Dimension, Point, Range, draw_scatter
+from ipchain.report.comparison.answer import name_compared_metric
+from ipchain.report.comparison.contrasts import select_reported_metrics
+from ipchain.report.comparison.data import ComparisonPageData, PlotSpec
 from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold
-from ipchain.report.comparison.variants import Variants
-from ipchain.report.comparison.wording import UNIT, amount_of
+from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.comparison.wording import UNIT_SUFFIX, format_localized_amount
 from ipchain.report.document.blocks import (
     Bar,
     Block,
@@ -31,7 +31,7 @@ from ipchain.report.document.blocks import (
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.sentence import format_fact
 
-Column = tuple[str, Mapping[str, GridCell]]
+GridColumn = tuple[str, Mapping[str, GridCell]]
 """A column of the overview grid: its heading, and its field for each cell of the comparison."""
 
 _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
@@ -49,9 +49,9 @@ _MIN_RELATIVE_GAP: Final = 0.1
 _MIN_SHARE_GAP: Final = 0.01
 
 
-def cell_names(summary: ComparisonSummary, words: Localizer, without: str = "") -> dict[str, str]:
+def build_cell_display_names(summary: ComparisonSummary, words: Localizer, without: str = "") -> dict[str, str]:
     """Map each cell to its display name, such as `pbft+equal` to `PBFT · equal`. The axis `without` is left out."""
-    variants = Variants(summary, words)
+    variants = VariantNamer(summary, words)
     display_names = {}
     for cell in summary.cells:
         labels = [variants.label_variant(axis, variant) for axis, variant in cell.choice.items() if axis != without]
@@ -59,9 +59,9 @@ def cell_names(summary: ComparisonSummary, words: Localizer, without: str = "") 
     return display_names
 
 
-def columns(page_data: ComparisonShown, words: Localizer) -> tuple[list[Column], str]:
+def build_metric_columns(page_data: ComparisonPageData, words: Localizer) -> tuple[list[GridColumn], str]:
     """Build a column for each metric that differs between cells, or for all if none does, and a note on the others."""
-    requested_metrics = telling_figures(page_data.summary)
+    requested_metrics = select_reported_metrics(page_data.summary)
     measured_metrics = _select_measured(requested_metrics)
     column_metrics = [metric for metric in measured_metrics if _differs_between_cells(metric)] or measured_metrics
     similar_metrics = [metric for metric in measured_metrics if metric not in column_metrics]
@@ -70,7 +70,7 @@ def columns(page_data: ComparisonShown, words: Localizer) -> tuple[list[Column],
     def name_metrics(key: str, metrics: Sequence[FigureTold]) -> str:
         if not metrics:
             return ""
-        return words.say(key, figures=words.list(figure_name(metric, words) for metric in metrics))
+        return words.say(key, figures=words.list(name_compared_metric(metric, words) for metric in metrics))
 
     has_several_runs = any(estimate.runs > 1 for metric in column_metrics for estimate in metric.cells)
     note = words.sentences(
@@ -81,7 +81,7 @@ def columns(page_data: ComparisonShown, words: Localizer) -> tuple[list[Column],
     return [_build_metric_column(page_data, metric, words) for metric in column_metrics], note
 
 
-def _build_metric_column(page_data: ComparisonShown, metric: FigureTold, words: Localizer) -> Column:
+def _build_metric_column(page_data: ComparisonPageData, metric: FigureTold, words: Localizer) -> GridColumn:
     """Show the mean of each cell as a number and a bar, and mark the single runs on the bar if there are several."""
     values_by_cell = {
         samples.cell: [value for _, value in samples.values]
@@ -99,7 +99,7 @@ def _build_metric_column(page_data: ComparisonShown, metric: FigureTold, words: 
             continue
         run_values = values_by_cell[estimate.cell] if estimate.runs > 1 else ()
         bar = Bar(mean, runs=run_values) if has_bars else None
-        fields[estimate.cell] = GridCell(amount_of(mean, metric.unit, words, 2, has_zeros=True), bar=bar)
+        fields[estimate.cell] = GridCell(format_localized_amount(mean, metric.unit, words, 2, has_zeros=True), bar=bar)
     return _format_title(metric, words), fields
 
 
@@ -119,10 +119,10 @@ def _differs_between_cells(metric: FigureTold) -> bool:
 
 
 def _format_title(metric: FigureTold, words: Localizer) -> str:
-    return format_fact(figure_name(metric, words), "capital", words.language)
+    return format_fact(name_compared_metric(metric, words), "capital", words.language)
 
 
-def plots(page_data: ComparisonShown, words: Localizer) -> Iterator[Figure]:
+def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[Figure]:
     """Draw the scatter plots that the scenario asks for. A plot is left out if no cell has both of its metrics."""
     metrics = {metric.name: metric for metric in page_data.summary.figures}
     for number, plot in enumerate(page_data.plots, 1):
@@ -133,18 +133,20 @@ def plots(page_data: ComparisonShown, words: Localizer) -> Iterator[Figure]:
         if not lines:
             continue
 
-        title = words.say("compared.against", after=_format_title(y_metric, words), before=figure_name(x_metric, words))
+        title = words.say(
+            "compared.against", after=_format_title(y_metric, words), before=name_compared_metric(x_metric, words)
+        )
         x_axis = Dimension(_format_title(x_metric, words), x_metric.unit)
         y_axis = Dimension(_format_title(y_metric, words), y_metric.unit, plot.log)
-        yield scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
+        yield draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
 
 
 def _collect_plot_lines(
-    summary: ComparisonSummary, plot: PlotShown, x_metric: FigureTold, y_metric: FigureTold, words: Localizer
+    summary: ComparisonSummary, plot: PlotSpec, x_metric: FigureTold, y_metric: FigureTold, words: Localizer
 ) -> dict[str, list[Point]]:
     """Collect the points of each line, by the line's name. A line joins cells that differ only on `plot.along`."""
-    display_names = cell_names(summary, words)
-    line_by_cell = cell_names(summary, words, without=plot.along)
+    display_names = build_cell_display_names(summary, words)
+    line_by_cell = build_cell_display_names(summary, words, without=plot.along)
     rows = list(zip(summary.cells, x_metric.cells, y_metric.cells, strict=True))
     rows.sort(key=lambda row: plot.order.index(row[0].name))
 
@@ -164,10 +166,10 @@ def _collect_plot_lines(
     return {name: points for name, points in lines.items() if points}
 
 
-def fold(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Iterator[Block]:
     """Yield the section with a table for each metric: estimates, intervals, and differences from the baseline."""
     summary = page_data.summary
-    display_names = cell_names(summary, words)
+    display_names = build_cell_display_names(summary, words)
     metrics = _select_measured(summary.figures)
     if not metrics:
         return
@@ -220,7 +222,7 @@ def _format_row(metric: FigureTold, estimate: FigureInCell, words: Localizer) ->
     }
 
 
-def only(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -> Iterator[Block]:
     """Yield the section on how each metric changes when only one axis does.
 
     With a single axis there is no such section, because it would repeat the differences from the baseline.
@@ -230,7 +232,7 @@ def only(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
         return
 
     metrics = {metric.name: metric for metric in summary.figures}
-    variants = Variants(summary, words)
+    variants = VariantNamer(summary, words)
     rows = []
     for effect in summary.only:
         metric = metrics[effect.figure]
@@ -265,9 +267,9 @@ def _format_amount(value: float | None, unit: str, words: Localizer, *, signed: 
         return _NO_VALUE
     sign = "+" if signed and value > 0 else ""
     if signed and unit == "share":
-        return words.say("comparison.points", value=sign + rounded(words, 100 * value, "", 2))
+        return words.say("comparison.points", value=sign + format_rounded_amount(words, 100 * value, "", 2))
     digits = 2 if signed else 3
-    return sign + amount_of(value, unit, words, digits, like=like, has_zeros=True)
+    return sign + format_localized_amount(value, unit, words, digits, like=like, has_zeros=True)
 
 
 def _format_range(low: float | None, high: float | None, unit: str, words: Localizer, *, signed: bool = False) -> str:
@@ -279,7 +281,7 @@ def _format_range(low: float | None, high: float | None, unit: str, words: Local
     high_text = _format_amount(high, unit, words, signed=signed, like=magnitude)
     if low_text == high_text:
         return high_text
-    return words.say("comparison.between", low=UNIT.sub("", low_text), high=high_text)
+    return words.say("comparison.between", low=UNIT_SUFFIX.sub("", low_text), high=high_text)
 
 
 def _format_p_value(p_value: float | None) -> str:

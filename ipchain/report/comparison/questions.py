@@ -10,12 +10,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from statistics import fmean
 from typing import Final
 
-from ipchain.answers.replies import asked, reply_to
+from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.experiment.comparisons.finished_runs import Replied
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold, ReplyInCell
-from ipchain.report.comparison.variants import MOST_NAMED, Variants
-from ipchain.report.comparison.wording import amount_range, runs_told
+from ipchain.report.comparison.variants import MAX_LISTED_NAMES, VariantNamer
+from ipchain.report.comparison.wording import describe_run_share, format_amount_range
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import question_clause
@@ -25,25 +25,25 @@ from ipchain.sentences.sentence import format_fact
 _RELATIVE_TOLERANCE: Final = 0.1
 _SHARE_TOLERANCE: Final = 0.01
 
-_MAX_GROUPS: Final = MOST_NAMED + 2
+_MAX_GROUPS: Final = MAX_LISTED_NAMES + 2
 
 _RepliesByCell = Mapping[str, Sequence[ReplyInCell]]
 
 
-def short_reply(run: RunFacts, question: Question) -> Replied:
+def build_short_reply(run: RunFacts, question: Question) -> Replied:
     """Answer a question for one run, without the legal grounds and waiting times. Workers call this function."""
     reply = reply_to(run, question)
     needs_no_explanation = reply.value == "yes" or question.kind == "always"
-    record = asked(question, reply)
+    record = localize_reply(question, reply)
     answer = question_clause(reply.value) if needs_no_explanation else reply.answer
     return Replied(
         kind=record.kind, slots=record.slots, question=record.question, value=reply.value, answer=answer.stored()
     )
 
 
-def answer_to(question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> str:
+def answer_question_over_runs(question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> str:
     """Answer a question over all runs of a comparison, in one or more sentences."""
-    variants = Variants(summary, words)
+    variants = VariantNamer(summary, words)
     replies_by_cell: dict[str, list[ReplyInCell]] = {}
     for reply in question.replies:
         replies_by_cell.setdefault(reply.cell, []).append(reply)
@@ -65,7 +65,7 @@ def _find_unasked_cells(question: QuestionTold, summary: ComparisonSummary) -> l
     return [cell.name for cell in summary.cells if cell.runs and cell.name not in answering_cells]
 
 
-def _describe_answers(replies_by_cell: _RepliesByCell, variants: Variants, words: Localizer) -> Iterator[str]:
+def _describe_answers(replies_by_cell: _RepliesByCell, variants: VariantNamer, words: Localizer) -> Iterator[str]:
     """Yield a sentence for each group of cells that gave the same answers. Surplus groups are only counted."""
     all_replies = [reply for replies in replies_by_cell.values() for reply in replies]
     text_by_value = _word_each_value(all_replies, variants, words)
@@ -80,7 +80,7 @@ def _describe_answers(replies_by_cell: _RepliesByCell, variants: Variants, words
     groups = _group_cells(replies_by_cell, find_distinct_answers)
     groups.sort(key=lambda cells: not variants.have_one_name(cells))
     if len(groups) > _MAX_GROUPS:
-        groups = groups[:MOST_NAMED]
+        groups = groups[:MAX_LISTED_NAMES]
 
     described_cells: list[str] = []
     for cells in groups:
@@ -94,7 +94,9 @@ def _describe_answers(replies_by_cell: _RepliesByCell, variants: Variants, words
 
 def _describe_group(where: str, run_counts: Counter[str], words: Localizer) -> str:
     """Say what the runs of a group of cells answered, given the number of runs for each answer."""
-    answers = [(answer, runs_told(count, run_counts.total(), words)) for answer, count in run_counts.most_common()]
+    answers = [
+        (answer, describe_run_share(count, run_counts.total(), words)) for answer, count in run_counts.most_common()
+    ]
     if len(answers) > 1:
         clauses = tuple(words.say("compared.so-often", answer=answer, runs=runs) for answer, runs in answers)
         return words.say("compared.by-seed", where=where, answers=format_fact(clauses, "s", words.language))
@@ -108,7 +110,7 @@ def _describe_group(where: str, run_counts: Counter[str], words: Localizer) -> s
     return words.say("compared.alike", where=where, answer=answer, runs=runs)
 
 
-def _word_each_value(replies: Sequence[ReplyInCell], variants: Variants, words: Localizer) -> dict[str, str]:
+def _word_each_value(replies: Sequence[ReplyInCell], variants: VariantNamer, words: Localizer) -> dict[str, str]:
     """Choose one text for each distinct value. A "no" keeps its reason only if all runs give the same reason."""
     text_by_value = {}
     for value_key in dict.fromkeys(map(_encode_value, replies)):
@@ -127,7 +129,7 @@ def _encode_value(reply: ReplyInCell) -> str:
 
 
 def _describe_metric_ranges(
-    replies_by_cell: _RepliesByCell, unit: str, summary: ComparisonSummary, variants: Variants, words: Localizer
+    replies_by_cell: _RepliesByCell, unit: str, summary: ComparisonSummary, variants: VariantNamer, words: Localizer
 ) -> str:
     """Give the range of a metric for each group of similar cells. Of many groups, name the lowest and the highest."""
     values_by_cell = {cell: _list_numeric_values(replies) for cell, replies in replies_by_cell.items()}
@@ -137,7 +139,7 @@ def _describe_metric_ranges(
         values = [value for cell in cells for value in values_by_cell[cell]]
         if not values:
             return words.say("ask.unknown")
-        value_range = amount_range(min(values), max(values), unit, words)
+        value_range = format_amount_range(min(values), max(values), unit, words)
         run_count = sum(run_counts[cell] for cell in cells)
         if len(values) == run_count:
             return value_range

@@ -13,24 +13,24 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.what_changed import WhatChanged
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.estimates import Bootstrap, figures_of, weigh
+from ipchain.experiment.comparisons.estimates import Bootstrap, estimate_metrics, list_metric_names
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.metrics.bootstrap import CONFIDENCE
-from ipchain.report.comparison.build_summary import figures_told
+from ipchain.report.comparison.build_summary import summarize_metrics
 from ipchain.report.comparison.summary import FigureTold
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
-from ipchain.report.markdown import VERDICTS
-from ipchain.report.summary import SIMULATED, Summary, VerdictWord
-from ipchain.report.terminal import TONES
-from ipchain.scenario.sections.comparison import DEFAULT_FIGURES, Compared
+from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.summary import SIMULATED_NOTE, Summary, VerdictWord
+from ipchain.report.terminal import VERDICT_TONES
+from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
 
 FORMAT: Final = "ipchain.side-by-side/1"
 
-Choosing = Callable[[Sequence[str]], tuple[Compared, ...]]
+MetricChooser = Callable[[Sequence[str]], tuple[Compared, ...]]
 """Selects metrics from the available names. An empty result means the defaults."""
 
 
@@ -54,7 +54,7 @@ class SideBySide(Struct, frozen=True, kw_only=True):
     what_changed: Annotated[WhatChanged | None, Meta(description="of exactly two runs with their events")] = None
 
 
-def put_side_by_side(summaries: Sequence[Summary], baseline: str, choose: Choosing) -> SideBySide:
+def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: MetricChooser) -> SideBySide:
     """Group runs into cells, and estimate their metrics over the seeds. An empty `baseline` means the first cell.
 
     Raises UsageError for a duplicate run or an unknown baseline.
@@ -66,21 +66,21 @@ def put_side_by_side(summaries: Sequence[Summary], baseline: str, choose: Choosi
     finished_runs = {
         name: [_to_finished_run(name, runs[seed]) for seed in sorted(runs)] for name, runs in cells.items()
     }
-    available_names = figures_of([run for runs in finished_runs.values() for run in runs])
+    available_names = list_metric_names([run for runs in finished_runs.values() for run in runs])
     metrics = choose(available_names) or _select_default_metrics(available_names)
     baseline_cell = baseline or next(iter(cells))
-    estimates = weigh(finished_runs, metrics, baseline_cell, Bootstrap(0))
+    estimates = estimate_metrics(finished_runs, metrics, baseline_cell, Bootstrap(0))
 
     scenario_by_cell = {name: next(iter(runs.values())).made_from.scenario for name, runs in cells.items()}
     pairable_cells = {name for name in cells if scenario_by_cell[name] == scenario_by_cell[baseline_cell]}
     metric_summaries = []
-    for metric in figures_told(estimates):
+    for metric in summarize_metrics(estimates):
         differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
         metric_summaries.append(msgspec.structs.replace(metric, differences=differences))
 
     return SideBySide(
         schema=FORMAT,
-        note=SIMULATED,
+        note=SIMULATED_NOTE,
         cells=tuple(_summarize_cell(name, runs) for name, runs in cells.items()),
         baseline=baseline_cell,
         confidence=float(CONFIDENCE),
@@ -88,15 +88,15 @@ def put_side_by_side(summaries: Sequence[Summary], baseline: str, choose: Choosi
     )
 
 
-def side_lines(comparison: SideBySide) -> Iterator[Block]:
+def format_cell_verdict_lines(comparison: SideBySide) -> Iterator[Block]:
     """Yield a terminal line for each cell with the verdicts of its runs, coloured if they all agree."""
     width = max(len(escape_controls(cell.name)) for cell in comparison.cells)
     for cell in comparison.cells:
-        verdicts = ", ".join(f"{count} {VERDICTS[verdict].lower()}" for verdict, count in cell.verdicts.items())
+        verdicts = ", ".join(f"{count} {VERDICT_LABELS[verdict].lower()}" for verdict, count in cell.verdicts.items())
         run_count = format_count(len(cell.seeds), "run")
         common_verdict = next(iter(cell.verdicts)) if len(cell.verdicts) == 1 else None
         text = f"  {escape_controls(cell.name):<{width}}  {run_count}: {verdicts}"
-        yield Paragraph(text, TONES[common_verdict] if common_verdict else "")
+        yield Paragraph(text, VERDICT_TONES[common_verdict] if common_verdict else "")
     yield Paragraph(f"  {comparison.note}", "faint")
     yield BLANK
 
@@ -137,7 +137,7 @@ def _name_cells(summaries: Sequence[Summary]) -> Iterator[str]:
 
 
 def _select_default_metrics(available_names: Sequence[str]) -> tuple[Compared, ...]:
-    defaults = (Compared(name, METRICS[name].stat) for name in DEFAULT_FIGURES)
+    defaults = (Compared(name, METRICS[name].stat) for name in DEFAULT_METRICS)
     return tuple(metric for metric in defaults if metric.name in available_names)
 
 

@@ -14,8 +14,8 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.model import RegisterState
 from ipchain.experiment.transports import Transport
-from ipchain.report.summary import BREAKABLE, CheckWord, Hash, VerdictWord
-from ipchain.sentences.catalogue import ENGLISH, Language, template
+from ipchain.report.summary import INVARIANT_CHECK_KINDS, CheckWord, Hash, VerdictWord
+from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 
 FORMAT: Final = "ipchain.comparison/1"
@@ -220,7 +220,7 @@ class ComparisonAnswer(Struct, frozen=True, kw_only=True):
 
     def text(self, language: Language = ENGLISH) -> str:
         """Join the headline sentences into one text."""
-        space = template(language, "language", "space")
+        space = get_template(language, "language", "space")
         return space.join(sentence.in_language(language) for sentence in self.sentences)
 
     def tab(self, language: Language = ENGLISH) -> str:
@@ -283,4 +283,4 @@ def _shows_violation(check: CheckTold, cell_result: CheckInCell) -> bool:
     """Return whether the check saw a guarantee violated. A check of the kind `violates` holds in that case."""
     if check.kind == "violates":
         return bool(cell_result.held)
-    return check.kind in BREAKABLE and bool(cell_result.broke)
+    return check.kind in INVARIANT_CHECK_KINDS and bool(cell_result.broke)

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.comparisons.swept import numbers_of
-from ipchain.report.figure_columns import new_ones_last
-from ipchain.report.summary import number
+from ipchain.experiment.comparisons.swept import find_numeric_settings
+from ipchain.report.figure_columns import sort_metric_columns
+from ipchain.report.summary import to_json_number
 from ipchain.report.tables import Column, Table, Value
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 _RUN_COLUMNS = (
     Column("cell", "text", "name of the cell"),
@@ -38,14 +38,14 @@ _CHECK_COLUMNS = (
 )
 
 
-def comparison_tables(comparison: Comparison) -> tuple[Table, ...]:
+def build_comparison_tables(comparison: Comparison) -> tuple[Table, ...]:
     """Build the tables `runs` and `expectations`, ordered by cell and seed."""
-    return runs_table(comparison), expectations_table(comparison)
+    return build_runs_table(comparison), build_expectations_table(comparison)
 
 
-def runs_table(comparison: Comparison) -> Table:
+def build_runs_table(comparison: Comparison) -> Table:
     """Build a table with a row for each run: its cell, seed and verdict, and every metric that any run measured."""
-    metric_names = new_ones_last(sorted({name for run in comparison.runs for name in run.figures}))
+    metric_names = sort_metric_columns(sorted({name for run in comparison.runs for name in run.figures}))
     metric_columns = tuple(Column(name, "number", _describe_metric(name)) for name in metric_names)
     columns = (*_insert_axis_columns(_RUN_COLUMNS, comparison), *metric_columns)
     rows = tuple(
@@ -63,22 +63,22 @@ def runs_table(comparison: Comparison) -> Table:
         )
         for run in comparison.runs
     )
-    return with_swept(Table("runs", "run", columns, rows), comparison)
+    return add_swept_columns(Table("runs", "run", columns, rows), comparison)
 
 
-def expectations_table(comparison: Comparison) -> Table:
+def build_expectations_table(comparison: Comparison) -> Table:
     """Build a table with a row for each check of each run."""
     columns = _insert_axis_columns(_CHECK_COLUMNS, comparison)
     rows = tuple(_list_check_rows(comparison))
-    return with_swept(Table("expectations", "check x run", columns, rows), comparison)
+    return add_swept_columns(Table("expectations", "check x run", columns, rows), comparison)
 
 
-def with_swept(table: Table, comparison: Comparison) -> Table:
+def add_swept_columns(table: Table, comparison: Comparison) -> Table:
     """Append a column for each numeric setting that the comparison sweeps. The table must have a `cell` column."""
     if comparison.comparing.needs:
         return table  # the trials of advice differ in everything, and sweep nothing
 
-    settings = tuple(numbers_of(comparison.scenario, comparison.cells))
+    settings = tuple(find_numeric_settings(comparison.scenario, comparison.cells))
     columns = (Column(setting.name, "number", f"the setting {setting.path} of the cell") for setting in settings)
     cell_index = [column.name for column in table.columns].index("cell")
     rows = []
@@ -118,9 +118,9 @@ def _list_check_rows(comparison: Comparison) -> Iterator[tuple[Value, ...]]:
 
 def _read_metric(run: FinishedRun, name: str) -> float | None:
     value = run.figure(name)
-    return None if value is None else float(number(value))
+    return None if value is None else float(to_json_number(value))
 
 
 def _describe_metric(name: str) -> str:
     metric, _, statistic = name.partition(".")
-    return f"{statistic} in {ANY_METRIC[metric].stored_unit}: {ANY_METRIC[metric].definition}"
+    return f"{statistic} in {ALL_METRICS[metric].stored_unit}: {ALL_METRICS[metric].definition}"

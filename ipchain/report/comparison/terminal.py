@@ -10,23 +10,23 @@ from typing import Final
 from ipchain.answers.model import RegisterState
 from ipchain.experiment.plan import PlannedComparison
 from ipchain.names import Micros
-from ipchain.report.comparison.answer import answer_of, registers_of
+from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, ComparisonSummary, FigureTold
 from ipchain.report.comparison.wording import (
-    assumptions,
-    cells_told,
-    count_of,
-    difference_row,
-    figure_row,
-    verdict_word,
+    describe_check_result,
+    describe_passing_cells,
+    format_difference_row,
+    format_estimate_row,
+    format_verdict_label,
+    list_assumptions,
 )
 from ipchain.report.document.blocks import Block, Paragraph, Table
-from ipchain.report.document.terminal import BLANK, Tone, labelled
-from ipchain.report.markdown import VERDICTS
+from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
+from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.summary import VerdictWord
-from ipchain.report.terminal import TONES
+from ipchain.report.terminal import VERDICT_TONES
 from ipchain.sentences.amounts import format_count
-from ipchain.sentences.moments import wall
+from ipchain.sentences.moments import format_wall_time
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
@@ -39,7 +39,7 @@ _EARLY_END_MESSAGES = {
 }
 
 
-def header(planned: PlannedComparison, version: str, mode: str) -> Paragraph:
+def format_comparison_header(planned: PlannedComparison, version: str, mode: str) -> Paragraph:
     """Format the opening line, which says what is compared. `mode` says whether the runs are simulated or live."""
     parts = [
         f"ipchain {version}",
@@ -53,9 +53,9 @@ def header(planned: PlannedComparison, version: str, mode: str) -> Paragraph:
     return Paragraph(" · ".join(parts), "strong")
 
 
-def answer_lines(summary: ComparisonSummary) -> Iterator[Block]:
+def format_comparison_answer(summary: ComparisonSummary) -> Iterator[Block]:
     """Yield the answer. If the scenario asks questions, each question and each answer gets a line of its own."""
-    answer = answer_of(summary)
+    answer = build_comparison_answer(summary)
     question_texts = {question.question.en for question in summary.questions}
     lines = [sentence.en for sentence in answer.sentences] if question_texts else [answer.text()]
     for index, line in enumerate(lines):
@@ -67,12 +67,12 @@ def answer_lines(summary: ComparisonSummary) -> Iterator[Block]:
             yield Paragraph(line, "strong")
 
 
-def comparison_lines(
+def format_comparison_results(
     summary: ComparisonSummary, *, made: int, took_us: Micros, verbose: int, tables: bool = False
 ) -> Iterator[Block]:
     """Yield the cells, checks and differences. `made` counts the runs executed now; the others were cached."""
     cached_count = summary.runs - made
-    timing = f"  played    {format_count(made, 'run')} in {wall(took_us)}"
+    timing = f"  played    {format_count(made, 'run')} in {format_wall_time(took_us)}"
     yield Paragraph(f"{timing}, {cached_count} were there already" if cached_count else timing, "faint")
     yield BLANK
     yield from _format_cells(summary)
@@ -81,8 +81,8 @@ def comparison_lines(
 
     shows_tables = tables or verbose
     if shows_tables:
-        yield from figure_lines(summary.figures, summary.baseline, summary.confidence)
-    notes = assumptions(summary) if shows_tables else dict.fromkeys(cell.caution for cell in summary.cells)
+        yield from format_metric_tables(summary.figures, summary.baseline, summary.confidence)
+    notes = list_assumptions(summary) if shows_tables else dict.fromkeys(cell.caution for cell in summary.cells)
     for note in notes:
         yield Paragraph(f"  {note}", "faint")
     yield Paragraph(f"  {summary.note}", "faint")
@@ -97,7 +97,7 @@ def comparison_lines(
 
 
 def _format_differences_and_caveats(summary: ComparisonSummary) -> Iterator[Block]:
-    answer = answer_of(summary)
+    answer = build_comparison_answer(summary)
     for difference in answer.differences:
         if difference not in answer.sentences:
             yield Paragraph(f"  {difference.en}")
@@ -107,53 +107,57 @@ def _format_differences_and_caveats(summary: ComparisonSummary) -> Iterator[Bloc
         yield Paragraph(f"    {caveat.en}")
 
 
-def figure_lines(metrics: Iterable[FigureTold], baseline: str, confidence: float) -> Iterator[Block]:
+def format_metric_tables(metrics: Iterable[FigureTold], baseline: str, confidence: float) -> Iterator[Block]:
     """Yield a table for each metric with a row for each cell, and below it the differences from the baseline."""
     interval_heading = f"{100 * confidence:g} % interval"
     for metric in metrics:
-        yield labelled(f"  {metric.name}", "strong", "", f"  {metric.definition}")
+        yield build_labelled_line(f"  {metric.name}", "strong", "", f"  {metric.definition}")
         headings = ("cell", "runs", "mean", interval_heading, "median", "least to greatest")
-        yield Table(headings, [figure_row(metric, estimate) for estimate in metric.cells])
+        yield Table(headings, [format_estimate_row(metric, estimate) for estimate in metric.cells])
         if metric.differences:
             difference_headings = (f"less {baseline}", "pairs", "difference", interval_heading, "p, adjusted")
-            yield Table(difference_headings, [difference_row(metric, difference) for difference in metric.differences])
+            yield Table(
+                difference_headings, [format_difference_row(metric, difference) for difference in metric.differences]
+            )
         yield BLANK
 
 
-def conclusion(summary: ComparisonSummary, folder: Path, reproduce: str, exit_code: int) -> Iterator[Block]:
+def format_comparison_conclusion(
+    summary: ComparisonSummary, folder: Path, reproduce: str, exit_code: int
+) -> Iterator[Block]:
     """Yield the closing lines: the overall verdict, the path of the report, and the command that reproduces it."""
     planned_count = summary.left_over + summary.runs
     unfinished_note = f"; {summary.left_over} of {planned_count} runs never made" if summary.left_over else ""
-    text = f"  {cells_told(summary)}{unfinished_note} · {folder / 'report.html'}"
-    label, tone = _choose_label_and_tone(summary.verdict, answer_of(summary).register)
-    yield labelled(f"  {label:<14}", tone, text)
+    text = f"  {describe_passing_cells(summary)}{unfinished_note} · {folder / 'report.html'}"
+    label, tone = _choose_label_and_tone(summary.verdict, build_comparison_answer(summary).register)
+    yield build_labelled_line(f"  {label:<14}", tone, text)
     yield Paragraph(f"  Reproduce: {reproduce}        exit {exit_code}")
 
 
-def broken_line(summary: ComparisonSummary) -> tuple[Block, ...]:
+def format_register_warning(summary: ComparisonSummary) -> tuple[Block, ...]:
     """Return a last warning line if the register failed in some run, because the exit code may still be 0."""
-    answer = answer_of(summary)
+    answer = build_comparison_answer(summary)
     if answer.register == "whole":
         return ()
     text = f"  {summary.made_from.scenario}: {answer.sentences[0].en}"
-    return (labelled(f"  {answer.register.upper():<14}", "bad", text),)
+    return (build_labelled_line(f"  {answer.register.upper():<14}", "bad", text),)
 
 
 def _choose_label_and_tone(verdict: VerdictWord, register: RegisterState) -> tuple[str, Tone]:
     """Choose how to show a verdict. A failed register never looks like success, even if the scenario expected it."""
-    tone: Tone = TONES[verdict] if register == "whole" else "bad"
-    return verdict_word(verdict, register), tone
+    tone: Tone = VERDICT_TONES[verdict] if register == "whole" else "bad"
+    return format_verdict_label(verdict, register), tone
 
 
 def _format_cells(summary: ComparisonSummary) -> Iterator[Block]:
-    registers = registers_of(summary)
+    registers = find_register_states(summary)
     width = max(len(cell.name) for cell in summary.cells)
     for cell in summary.cells:
         register = registers[cell.name]
         label, tone = _choose_label_and_tone(cell.verdict, register)
         text = f"  {escape_controls(cell.name):<{width}}  {_describe_cell_runs(summary, cell, register)}"
         baseline_mark = "  baseline" if cell.name == summary.baseline else ""
-        yield labelled(f"  {label:<14}", tone, text, baseline_mark)
+        yield build_labelled_line(f"  {label:<14}", tone, text, baseline_mark)
 
 
 def _describe_cell_runs(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
@@ -194,11 +198,11 @@ def _format_checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Bloc
 
     if unfinished_count:
         text = f"  {format_count(unfinished_count, 'check')}: nothing broke, and runs were never played"
-        yield labelled("  NOT TESTED    ", "doubt", "", text)
+        yield build_labelled_line("  NOT TESTED    ", "doubt", "", text)
     if passed_count:
         qualifier = "other " if any(map(summary.broken_in, summary.cells)) else ""
         text = f"  {format_count(passed_count, qualifier + 'check')} in every cell"
-        yield labelled("  HOLDS         ", "good", "", text)
+        yield build_labelled_line("  HOLDS         ", "good", "", text)
     yield BLANK
 
 
@@ -223,11 +227,13 @@ def _format_check(check: CheckTold, results: list[CheckInCell]) -> Iterator[Bloc
     runs_note = f", in {check.runs} of its runs" if check.runs != "all" else ""
     line_note = f"  line {check.line}" if check.line else ""
     lists_every_cell = len(results) == len(check.cells)
-    tone = TONES[check.verdict] if lists_every_cell else ""
-    yield labelled(f"  {check.id}{severity_note}", tone, f"  {check.required}{runs_note}", line_note)
+    tone = VERDICT_TONES[check.verdict] if lists_every_cell else ""
+    yield build_labelled_line(f"  {check.id}{severity_note}", tone, f"  {check.required}{runs_note}", line_note)
 
     for result in results:
-        label = f"    {VERDICTS[result.verdict]:<14}"
-        yield labelled(label, TONES[result.verdict], f"  {result.cell}: {count_of(check, result)}")
+        label = f"    {VERDICT_LABELS[result.verdict]:<14}"
+        yield build_labelled_line(
+            label, VERDICT_TONES[result.verdict], f"  {result.cell}: {describe_check_result(check, result)}"
+        )
         if result.example:
             yield Paragraph(f"                    {result.example}", "faint")

@@ -12,17 +12,17 @@ from typing import Final
 
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.catalogue import find
+from ipchain.sentences.catalogue import find_template
 from ipchain.sentences.sentence import format_fact
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 
-MOST_NAMED: Final = 4
+MAX_LISTED_NAMES: Final = 4
 
 _Selection = dict[str, list[str]]
 """Variants by axis. They select every cell that combines them."""
 
 
-class Variants:
+class VariantNamer:
     """Names the variants and cells of one comparison in one language."""
 
     def __init__(self, summary: ComparisonSummary, words: Localizer) -> None:
@@ -35,9 +35,9 @@ class Variants:
     def label_variant(self, axis: str, variant: str) -> str:
         """Name a variant without its axis, for a table whose heading already names the axis."""
         if label := self._labels_by_axis[axis].get(variant):
-            return translated(label, self._words.language)
+            return translate_text(label, self._words.language)
         if self._are_protocols(axis, [variant]):
-            return find(self._words.language, "terms", f"{variant}.term") or variant
+            return find_template(self._words.language, "terms", f"{variant}.term") or variant
         return variant
 
     def name_variants(self, axis: str, variants: Sequence[str]) -> str:
@@ -94,8 +94,8 @@ class Variants:
         return self._say(key, first=self._words.list(leading_names), last=last_name)
 
     def _truncate(self, names: Sequence[str]) -> tuple[str, ...]:
-        if len(names) > MOST_NAMED + 1:
-            return (*names[:MOST_NAMED], self._say("compared.more", count=len(names) - MOST_NAMED))
+        if len(names) > MAX_LISTED_NAMES + 1:
+            return (*names[:MAX_LISTED_NAMES], self._say("compared.more", count=len(names) - MAX_LISTED_NAMES))
         return tuple(names)
 
     def _describe_selection(self, selection: _Selection) -> str:

@@ -9,9 +9,9 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.answers.model import RegisterState
-from ipchain.metrics.binomial import per_cent
+from ipchain.metrics.binomial import format_share_as_percent
 from ipchain.names import HOUR, MINUTE, SECOND
-from ipchain.report.charts.scale import rounded
+from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.comparison.summary import (
     CheckInCell,
     CheckTold,
@@ -21,7 +21,7 @@ from ipchain.report.comparison.summary import (
     FigureTold,
     Spread,
 )
-from ipchain.report.markdown import VERDICTS
+from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import VerdictWord
 from ipchain.sentences.catalogue import ENGLISH
@@ -29,24 +29,24 @@ from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
 
-FEWEST_SEEDS: Final = 20
+MIN_RELIABLE_SEEDS: Final = 20
 """With fewer seeds, confidence intervals are known to be too narrow; see docs/comparisons.md."""
 
-UNIT: Final = re.compile(r"[^\d.,]*$")
+UNIT_SUFFIX: Final = re.compile(r"[^\d.,]*$")
 
 _MAX_LISTED_SEEDS: Final = 8
 _LONG_TIME_UNITS: Final = ((24 * HOUR, "days"), (HOUR, "h"), (MINUTE, "min"))
 _NO_BREAK: Final = "\N{NO-BREAK SPACE}"
 
 
-def verdict_word(verdict: VerdictWord, register: RegisterState) -> str:
+def format_verdict_label(verdict: VerdictWord, register: RegisterState) -> str:
     """Return the verdict's label. If the verdict is HOLDS but the register failed, return the register's state."""
     if verdict == "holds" and register != "whole":
         return register.upper()
-    return VERDICTS[verdict]
+    return VERDICT_LABELS[verdict]
 
 
-def cells_told(summary: ComparisonSummary) -> str:
+def describe_passing_cells(summary: ComparisonSummary) -> str:
     """Say how many cells hold. If any had a violation, a stall or an overload, they only "meet the expectations"."""
     caveats = []
     if broken_cells := ", ".join(cell.name for cell in summary.cells if summary.broken_in(cell)):
@@ -63,7 +63,7 @@ def cells_told(summary: ComparisonSummary) -> str:
     return "; ".join([say("cells-meet", count=passing_count, total=total), *caveats])
 
 
-def runs_told(count: int, total: int, words: Localizer) -> str:
+def describe_run_share(count: int, total: int, words: Localizer) -> str:
     """Say in how many runs something happened: `in all 6 runs`, `in 2 of 6 runs`."""
     if count < total:
         return words.say("compared.some-runs", count=count, total=total)
@@ -72,40 +72,40 @@ def runs_told(count: int, total: int, words: Localizer) -> str:
     return words.say("compared.only-run" if total == 1 else "compared.both-runs")
 
 
-def amount_of(
+def format_localized_amount(
     value: float, unit: str, words: Localizer, digits: int = 3, *, like: float = 0, has_zeros: bool = False
 ) -> str:
     """Format an amount with at least `digits` significant digits: `13.9 days`, `6.5 KB`, `12,300`.
 
-    This is `rounded`, except that long times are given in minutes, hours or days. If `like` is the larger amount, it
-    decides the unit. `has_zeros` keeps trailing zeros.
+    This is `format_rounded_amount`, except that long times are given in minutes, hours or days. If `like` is the larger
+    amount, it decides the unit. `has_zeros` keeps trailing zeros.
     """
     if unit == "us":
         magnitude = max(abs(value), abs(like))
         for unit_us, unit_name in _LONG_TIME_UNITS:
             if magnitude >= 2 * unit_us:
-                number = rounded(words, value / unit_us, "", digits, has_zeros=has_zeros)
+                number = format_rounded_amount(words, value / unit_us, "", digits, has_zeros=has_zeros)
                 return words.units(f"{number} {unit_name}").replace(" ", _NO_BREAK)
-    return rounded(words, value, unit, digits, like=like, has_zeros=has_zeros)
+    return format_rounded_amount(words, value, unit, digits, like=like, has_zeros=has_zeros)
 
 
-def amount_range(low: float, high: float, unit: str, words: Localizer) -> str:
+def format_amount_range(low: float, high: float, unit: str, words: Localizer) -> str:
     """Format a range such as `6.5 to 7.2 KB`, or one amount if both ends read the same. Distant ends keep units."""
     magnitude = max(-low, high)
     shares_unit = not low or magnitude < 100 * abs(low)
     unit_reference = magnitude if shares_unit else 0
-    low_text = amount_of(low, unit, words, like=unit_reference)
-    high_text = amount_of(high, unit, words, like=unit_reference)
+    low_text = format_localized_amount(low, unit, words, like=unit_reference)
+    high_text = format_localized_amount(high, unit, words, like=unit_reference)
     if low_text == high_text:
         return high_text
     if shares_unit:
-        low_text = UNIT.sub("", low_text)
+        low_text = UNIT_SUFFIX.sub("", low_text)
     return words.say("compared.span", low=low_text, high=high_text)
 
 
-def amount(value: float, unit: str, like: float = 0) -> str:
+def format_table_amount(value: float, unit: str, like: float = 0) -> str:
     """Format an amount for a plain English table, with its unit: `1.145 s`, `97.5 %`, `34.76 messages`."""
-    text = amount_of(value, unit, Localizer(ENGLISH), 4, like=like)
+    text = format_localized_amount(value, unit, Localizer(ENGLISH), 4, like=like)
     text = text.replace(_NO_BREAK, " ").replace("\N{MINUS SIGN}", "-")
     if text == "0" and unit == "us":
         return "0 s"
@@ -118,24 +118,24 @@ def amount(value: float, unit: str, like: float = 0) -> str:
     return f"{text} {unit}"
 
 
-def change(value: float, unit: str, like: float = 0) -> str:
+def format_signed_amount(value: float, unit: str, like: float = 0) -> str:
     """Format a difference with its sign, such as `+0.149 s`. Shares are given in percentage points."""
     if unit == "share":
         return f"{100 * value:+.2f} points"
     sign = "+" if value >= 0 else "-"
-    return f"{sign}{amount(abs(value), unit, like)}"
+    return f"{sign}{format_table_amount(abs(value), unit, like)}"
 
 
-def interval(estimate: Spread, unit: str, *, signed: bool = False) -> str:
+def format_interval(estimate: Spread, unit: str, *, signed: bool = False) -> str:
     """Format a confidence interval such as `1.097 to 1.189 s`, or return the reason why there is none."""
     if estimate.low is None or estimate.high is None:
         return estimate.no_interval
-    format_end = change if signed else amount
+    format_end = format_signed_amount if signed else format_table_amount
     magnitude = max(-estimate.low, estimate.high)
-    return between(format_end(estimate.low, unit, magnitude), format_end(estimate.high, unit, magnitude))
+    return join_range_ends(format_end(estimate.low, unit, magnitude), format_end(estimate.high, unit, magnitude))
 
 
-def between(low: str, high: str) -> str:
+def join_range_ends(low: str, high: str) -> str:
     """Join two formatted amounts into a range, writing a common unit once. Equal amounts give a single one."""
     if low == high:
         return high
@@ -143,7 +143,7 @@ def between(low: str, high: str) -> str:
     return f"{low.removesuffix(unit_suffix)} to {high}"
 
 
-def seeds_text(seeds: Sequence[int]) -> str:
+def format_seed_list(seeds: Sequence[int]) -> str:
     """List seeds as `seeds 3, 9, 17`, or as a range if they are consecutive. A long list is truncated."""
     if not seeds:
         return ""
@@ -157,7 +157,7 @@ def seeds_text(seeds: Sequence[int]) -> str:
     return f"seeds {listed_seeds}{omitted_note}"
 
 
-def count_of(check: CheckTold, result: CheckInCell) -> str:
+def describe_check_result(check: CheckTold, result: CheckInCell) -> str:
     """Describe a check's result in one cell: `0 of 3 broke; with 95 % confidence at most 63.2 % of all runs would`."""
     tested_count = result.held + result.broke
     if not tested_count:
@@ -167,9 +167,9 @@ def count_of(check: CheckTold, result: CheckInCell) -> str:
 
     text = f"{result.broke} of {tested_count} broke"
     if result.broke:
-        text += f" ({seeds_text(result.broke_seeds)})"
+        text += f" ({format_seed_list(result.broke_seeds)})"
     if result.held and result.at_most:  # if every run failed, there is no bound to give
-        text += "; " + say("bound", share=per_cent(Fraction(result.at_most)))
+        text += "; " + say("bound", share=format_share_as_percent(Fraction(result.at_most)))
     if result.untested:
         text += f"; not tested in {result.untested} more"
     if result.left_over:
@@ -177,7 +177,7 @@ def count_of(check: CheckTold, result: CheckInCell) -> str:
     return text
 
 
-def figure_row(metric: FigureTold, estimate: FigureInCell) -> tuple[str, ...]:
+def format_estimate_row(metric: FigureTold, estimate: FigureInCell) -> tuple[str, ...]:
     """Format a metric in one cell as a table row: cell, runs, mean, interval, median, and minimum to maximum."""
     unit = metric.unit
     if estimate.mean.value is None or estimate.median is None or estimate.least is None or estimate.greatest is None:
@@ -185,22 +185,22 @@ def figure_row(metric: FigureTold, estimate: FigureInCell) -> tuple[str, ...]:
     return (
         estimate.cell,
         str(estimate.runs),
-        amount(estimate.mean.value, unit),
-        interval(estimate.mean, unit),
-        amount(estimate.median, unit),
-        between(amount(estimate.least, unit), amount(estimate.greatest, unit)),
+        format_table_amount(estimate.mean.value, unit),
+        format_interval(estimate.mean, unit),
+        format_table_amount(estimate.median, unit),
+        join_range_ends(format_table_amount(estimate.least, unit), format_table_amount(estimate.greatest, unit)),
     )
 
 
-def difference_row(metric: FigureTold, difference: DifferenceTold) -> tuple[str, ...]:
+def format_difference_row(metric: FigureTold, difference: DifferenceTold) -> tuple[str, ...]:
     """Format a difference from the baseline as a table row: cell, pairs, difference, interval, adjusted p-value."""
     if difference.mean.value is None:
         return (difference.cell, "0", "no pair", "", "")
     return (
         difference.cell,
         str(difference.pairs),
-        change(difference.mean.value, metric.unit),
-        interval(difference.mean, metric.unit, signed=True),
+        format_signed_amount(difference.mean.value, metric.unit),
+        format_interval(difference.mean, metric.unit, signed=True),
         _format_p_value(difference.adjusted_p),
     )
 
@@ -211,21 +211,21 @@ def _format_p_value(p_value: float | None) -> str:
     return "< 0.001" if p_value < 0.001 else f"{p_value:.3f}"
 
 
-def assumptions(summary: ComparisonSummary) -> Iterator[str]:
+def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
     """Yield what a reader must know before relying on the metrics, one sentence at a time."""
     yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
     seed_count = len(summary.made_from.seeds)
-    if seed_count < FEWEST_SEEDS:
+    if seed_count < MIN_RELIABLE_SEEDS:
         yield say("few-seeds", count=seed_count)
     yield say("same-seeds")
     yield say("p-values")
-    yield from warm_up_told(summary)
+    yield from describe_warm_up(summary)
     yield from dict.fromkeys(cell.caution for cell in summary.cells)
     yield say("not-modelled")
     yield say("not-ranked")
 
 
-def warm_up_told(summary: ComparisonSummary) -> Iterator[str]:
+def describe_warm_up(summary: ComparisonSummary) -> Iterator[str]:
     """Describe the excluded warm-up, and the runs that reached no steady state."""
     warm_up = summary.warm_up
     if warm_up.stated_us is not None:

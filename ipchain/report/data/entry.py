@@ -7,7 +7,7 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from ipchain.errors import EncodingError
-from ipchain.ledger.transaction import transaction_of
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.rights.actions import (
     Action,
     Answer,
@@ -23,8 +23,8 @@ from ipchain.rights.actions import (
     Register,
     decode_action,
 )
-from ipchain.rights.confidential_action import confidential_action_in
-from ipchain.sentences.amounts import in_currency
+from ipchain.rights.confidential_action import decode_confidential_action
+from ipchain.sentences.amounts import format_currency_amount
 
 NO_TERM: Final = (0, 0, 0)
 
@@ -51,15 +51,15 @@ class Details(Struct, frozen=True, kw_only=True, omit_defaults=True):
     amount: Annotated[str, Meta(description="of a payment or a royalty, with its currency")] = ""
 
 
-def details_of(body: bytes) -> tuple[Details, date | None]:
+def decode_entry_details(body: bytes) -> tuple[Details, date | None]:
     """Decode the facts of an entry and its legal date.
 
     The facts are empty if the bytes are not a valid request. The date is None then, and also if it is out of range.
     """
     try:
-        transaction = transaction_of(body)
+        transaction = decode_transaction(body)
         action = decode_action(transaction.kind, transaction.payload)
-        confidential_action = confidential_action_in(transaction.payload)
+        confidential_action = decode_confidential_action(transaction.payload)
     except EncodingError:
         return Details(), None
 
@@ -102,7 +102,7 @@ def _extract_details(action: Action) -> Details:
                 offices=action.territory,
                 exclusive=action.exclusive,
                 term=(action.term_years, action.term_months, action.term_days),
-                amount=in_currency(action.royalty.amount, action.royalty.currency) if action.royalty else "",
+                amount=format_currency_amount(action.royalty.amount, action.royalty.currency) if action.royalty else "",
             )
         case HandOut():
             return Details(offices=action.to)
@@ -117,7 +117,7 @@ def _extract_details(action: Action) -> Details:
                 by=action.by,
                 to=action.to,
                 duty=action.duty,
-                amount=in_currency(action.amount, action.currency) if action.amount else "",
+                amount=format_currency_amount(action.amount, action.currency) if action.amount else "",
             )
         case Correct():
             return Details(words=action.value, grounds=action.grounds)

@@ -6,25 +6,25 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.model import Answer, Tone
 from ipchain.answers.replies import reply_to
-from ipchain.answers.rows import Kind, Row, rows_of
-from ipchain.answers.short import short_of
+from ipchain.answers.rows import Row, RowKind, list_rows_of_run
+from ipchain.answers.short import shorten_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
-from ipchain.report.data.localized import authors_text
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.report.data.localized import wrap_author_text
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
 
-MOST_ROWS: Final = 20
+MAX_FIRST_SHEET_ROWS: Final = 20
 """The limit for the visible rows, and also for the rows in the collapsed section below them."""
 
 
-class RowShown(Struct, frozen=True, kw_only=True):
+class FirstSheetRow(Struct, frozen=True, kw_only=True):
     """One setting, step, fault or load of the scenario. `said` is its caption, and `name` a noun phrase for it."""
 
     id: str
-    kind: Kind
+    kind: RowKind
     number: Annotated[int, Meta(description="of a step: its place in the file; else 0")]
     when: LocalizedText | None
     said: LocalizedText
@@ -42,8 +42,8 @@ class FirstSheet(Struct, frozen=True, kw_only=True):
 
     description: LocalizedText | None
     setting: LocalizedText
-    rows: tuple[RowShown, ...]
-    others: tuple[RowShown, ...]
+    rows: tuple[FirstSheetRow, ...]
+    others: tuple[FirstSheetRow, ...]
     left_out: int
     shorts: Annotated[tuple[LocalizedText, ...], Meta(description="the word, name or day that each answer comes to")]
 
@@ -51,23 +51,23 @@ class FirstSheet(Struct, frozen=True, kw_only=True):
 def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
     """Collect the first sheet's data. If there are too many rows, prefer those that decide the answer, then faults."""
     scenario = run.scenario
-    all_rows = rows_of(run, with_paths=False)
+    all_rows = list_rows_of_run(run, with_paths=False)
     decisive_ids = _find_decisive_ids(answer)
 
     relevant_rows = [row for row in all_rows if row.kind != "step" or row.touches or row.switch in decisive_ids]
     relevant_rows.sort(key=lambda row: (row.switch not in decisive_ids, row.kind == "step"))
-    visible_rows = relevant_rows[:MOST_ROWS]
+    visible_rows = relevant_rows[:MAX_FIRST_SHEET_ROWS]
     visible_keys = {(row.kind, row.switch) for row in visible_rows}
-    collapsed_rows = [row for row in all_rows if (row.kind, row.switch) not in visible_keys][:MOST_ROWS]
+    collapsed_rows = [row for row in all_rows if (row.kind, row.switch) not in visible_keys][:MAX_FIRST_SHEET_ROWS]
     has_model_row = any(row.switch == "consensus.model" for row in visible_rows)
 
     return FirstSheet(
-        description=authors_text(scenario.description) if scenario.description else None,
+        description=wrap_author_text(scenario.description) if scenario.description else None,
         setting=as_sentence(_describe_setting(run, has_model_row=has_model_row)),
         rows=tuple(_convert_row(run, row) for row in all_rows if (row.kind, row.switch) in visible_keys),
         others=tuple(_convert_row(run, row) for row in collapsed_rows),
         left_out=len(all_rows) - len(visible_rows) - len(collapsed_rows),
-        shorts=tuple(short_of(reply_to(run, question).answer).answer for question in questions_of(scenario)),
+        shorts=tuple(shorten_answer(reply_to(run, question).answer).answer for question in list_questions(scenario)),
     )
 
 
@@ -110,8 +110,8 @@ def _find_caption(run: RunFacts, row: Row) -> LocalizedText:
     return row.said
 
 
-def _convert_row(run: RunFacts, row: Row) -> RowShown:
-    return RowShown(
+def _convert_row(run: RunFacts, row: Row) -> FirstSheetRow:
+    return FirstSheetRow(
         id=row.switch,
         kind=row.kind,
         number=row.number,

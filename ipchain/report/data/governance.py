@@ -11,14 +11,15 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import asdict
 
-from ipchain.experiment.facts.run_facts import Motion, RunFacts
-from ipchain.governance.constitution import Constitution, DecisionKind, electorate_of
+from ipchain.experiment.facts.records import Motion
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
 from ipchain.governance.electorate import Electorate, Rule
 from ipchain.governance.settings import Emergency, Endorse
-from ipchain.metrics.motions import records_of
+from ipchain.metrics.motions import build_voting_records
 from ipchain.names import Micros
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.reasons import OF_VOTES
+from ipchain.sentences.reasons import VOTE_REASONS
 
 Share = tuple[int, int]
 """Numerator and denominator."""
@@ -33,7 +34,7 @@ class House(Struct, frozen=True, kw_only=True):
     needed: int
 
 
-class RuleShown(Struct, frozen=True, kw_only=True):
+class RuleData(Struct, frozen=True, kw_only=True):
     """The voting rule for one kind of decision. An empty `decision` marks the default rule."""
 
     decision: str
@@ -45,7 +46,7 @@ class RuleShown(Struct, frozen=True, kw_only=True):
     present: Share = (0, 1)
 
 
-class BallotShown(Struct, frozen=True, kw_only=True):
+class BallotData(Struct, frozen=True, kw_only=True):
     """One ballot. A refused ballot has no `choice`, but a `reason` code and its description in `reason_said`."""
 
     voter: str
@@ -55,7 +56,7 @@ class BallotShown(Struct, frozen=True, kw_only=True):
     reason_said: LocalizedText | None
 
 
-class MotionShown(Struct, frozen=True, kw_only=True):
+class MotionData(Struct, frozen=True, kw_only=True):
     """A motion, its ballots in ledger order, and its outcome, which is empty if the run ended before the decision."""
 
     name: str
@@ -66,7 +67,7 @@ class MotionShown(Struct, frozen=True, kw_only=True):
     opened_at: Micros
     closes_at: Micros
     entitled: tuple[tuple[str, int], ...]
-    ballots: tuple[BallotShown, ...]
+    ballots: tuple[BallotData, ...]
     outcome: str
     decided_at: Micros | None
     early: bool
@@ -97,7 +98,7 @@ class LostEntry(Struct, frozen=True, kw_only=True):
     right: str
 
 
-class VoterShown(Struct, frozen=True, kw_only=True):
+class VoterData(Struct, frozen=True, kw_only=True):
     """The voting record of one office over the load's motions that ended. `sided` counts its yes and no ballots."""
 
     office: str
@@ -113,13 +114,13 @@ class Governance(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
     model: str
     houses: tuple[House, ...]
-    rules: tuple[RuleShown, ...]
-    motions: tuple[MotionShown, ...]
+    rules: tuple[RuleData, ...]
+    motions: tuple[MotionData, ...]
     refused: tuple[Refusal, ...]
     endorse: Endorse = ()
     emergency: Emergency | None = None
     lost: tuple[LostEntry, ...] = ()
-    voters: tuple[VoterShown, ...] = ()
+    voters: tuple[VoterData, ...] = ()
 
 
 def gather_governance(run: RunFacts) -> Governance:
@@ -138,11 +139,11 @@ def gather_governance(run: RunFacts) -> Governance:
     )
 
 
-def _list_voters(run: RunFacts) -> Iterator[VoterShown]:
+def _list_voters(run: RunFacts) -> Iterator[VoterData]:
     blocs = run.scenario.voting.blocs if run.scenario.voting else {}
     bloc_by_office = {office: name for name, bloc in blocs.items() for office in bloc.offices}
-    for office, record in records_of(run.motions_of_load).items():
-        yield VoterShown(office=office, bloc=bloc_by_office.get(office, ""), **asdict(record))
+    for office, record in build_voting_records(run.motions_of_load).items():
+        yield VoterData(office=office, bloc=bloc_by_office.get(office, ""), **asdict(record))
 
 
 def _list_lost_entries(run: RunFacts) -> Iterator[LostEntry]:
@@ -161,7 +162,7 @@ def _list_refused_motions(run: RunFacts) -> Iterator[Refusal]:
                 office=entry.signer,
                 height=entry.height,
                 reason=entry.reason,
-                reason_said=_said(entry.reason),
+                reason_said=_describe_reason(entry.reason),
             )
 
 
@@ -170,7 +171,7 @@ def _find_default_electorate(constitution: Constitution) -> Electorate:
     kinds_with_rule = {kind for kind, _ in constitution.rules}
     kinds: tuple[DecisionKind, ...] = ("change-rules", "upgrade", "admit-office", "suspend-office", "readmit-office")
     ordinary_kind = next((kind for kind in kinds if kind not in kinds_with_rule), kinds[0])
-    return electorate_of(constitution, ordinary_kind)
+    return build_electorate(constitution, ordinary_kind)
 
 
 def _list_houses(electorate: Electorate) -> Iterator[House]:
@@ -183,14 +184,14 @@ def _list_houses(electorate: Electorate) -> Iterator[House]:
         )
 
 
-def _list_rules(constitution: Constitution) -> Iterator[RuleShown]:
+def _list_rules(constitution: Constitution) -> Iterator[RuleData]:
     yield _convert_rule("", constitution.default)
     for kind, rule in constitution.rules:
         yield _convert_rule(kind, rule)
 
 
-def _convert_rule(decision: str, rule: Rule) -> RuleShown:
-    return RuleShown(
+def _convert_rule(decision: str, rule: Rule) -> RuleData:
+    return RuleData(
         decision=decision,
         quota=_to_share(rule.quota),
         quota_of=rule.quota_of,
@@ -205,12 +206,12 @@ def _to_share(value: Fraction) -> Share:
     return value.numerator, value.denominator
 
 
-def _convert_motion(run: RunFacts, motion: Motion) -> MotionShown:
+def _convert_motion(run: RunFacts, motion: Motion) -> MotionData:
     opening = motion.opened
     decision = motion.decided
     enactment = motion.enacted
     obstacle = "" if enactment is None else enactment.obstacle
-    return MotionShown(
+    return MotionData(
         name=opening.motion,
         kind=opening.kind,
         proposer=opening.proposer,
@@ -220,12 +221,12 @@ def _convert_motion(run: RunFacts, motion: Motion) -> MotionShown:
         closes_at=opening.closes_at,
         entitled=opening.entitled,
         ballots=tuple(
-            BallotShown(
+            BallotData(
                 voter=ballot.voter,
                 choice=ballot.choice,
                 height=ballot.height,
                 reason=ballot.reason,
-                reason_said=_said(ballot.reason),
+                reason_said=_describe_reason(ballot.reason),
             )
             for ballot in motion.ballots
         ),
@@ -234,13 +235,13 @@ def _convert_motion(run: RunFacts, motion: Motion) -> MotionShown:
         early=decision is not None and decision.early,
         ended="" if decision is None else decision.ended,
         in_force_from=motion.in_force_from,
-        enacted=enactment is not None and not obstacle and not run.lies_ahead(motion.named_block),
+        enacted=enactment is not None and not obstacle and not run.is_future_height(motion.named_block),
         obstacle=obstacle,
-        obstacle_said=_said(obstacle),
+        obstacle_said=_describe_reason(obstacle),
     )
 
 
-def _said(code: str) -> LocalizedText | None:
+def _describe_reason(code: str) -> LocalizedText | None:
     """Describe a governance reason code in every language. Return None for an empty or unknown code."""
-    sentence = OF_VOTES.get(code)
+    sentence = VOTE_REASONS.get(code)
     return None if sentence is None else sentence.stored()

@@ -5,15 +5,15 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.checkers.consensus.lost_votes import lost_vote_notices
-from ipchain.checkers.ledger.true_dates import skip_notices
+from ipchain.checkers.consensus.lost_votes import describe_lost_votes
+from ipchain.checkers.ledger.true_dates import describe_skipped_time
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.localized import localized
+from ipchain.report.data.localized import localize_sentence
 from ipchain.report.summary import PlayedLive, Summary
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledger_promise, validators_in_words
+from ipchain.scenario.parts import describe_fault_tolerance, describe_validators
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.models import BEYOND, KEYS_BEYOND, NOBODY_LIED, model_caution
+from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND, NO_BYZANTINE_OFFICE, describe_model_caution
 
 
 class OfficeNamed(Struct, frozen=True):
@@ -86,14 +86,20 @@ def gather_head(run: RunFacts, summary: Summary) -> Head:
     names = gather_named(scenario)
 
     # The summary has its cautions in English only. Find the translatable sentence for each.
-    validator_cautions = validators_in_words(scenario)
-    known_cautions = (model_caution(summary.model), *validator_cautions, BEYOND, KEYS_BEYOND, NOBODY_LIED)
+    validator_cautions = describe_validators(scenario)
+    known_cautions = (
+        describe_model_caution(summary.model),
+        *validator_cautions,
+        BEYOND_FAULT_BOUND,
+        BEYOND_LINK_BOUND,
+        NO_BYZANTINE_OFFICE,
+    )
     sentences_by_text = {str(sentence): sentence for sentence in known_cautions}
     cautions = summary.cautions[: 2 + len(validator_cautions)]
 
     notices = (
-        *lost_vote_notices(scenario, run.trace, run.lost_votes),
-        *skip_notices(summary.skipped_us, summary.ended_at_us),
+        *describe_lost_votes(scenario, run.trace, run.lost_votes),
+        *describe_skipped_time(summary.skipped_us, summary.ended_at_us),
     )
     return Head(
         scenario=scenario.name,
@@ -110,12 +116,12 @@ def gather_head(run: RunFacts, summary: Summary) -> Head:
         offices=names.offices,
         parties=names.parties,
         model=summary.model,
-        promise=ledger_promise(scenario.consensus, scenario.governance).stored(),
-        cautions=tuple(localized(sentences_by_text.get(caution, caution)) for caution in cautions),
+        promise=describe_fault_tolerance(scenario.consensus, scenario.governance).stored(),
+        cautions=tuple(localize_sentence(sentences_by_text.get(caution, caution)) for caution in cautions),
         ended=summary.ended,
         ended_at_us=summary.ended_at_us,
         duration_us=summary.duration_us,
         trace_sha256=summary.trace_sha256,
         live=summary.live,
-        notices=tuple(map(localized, notices)),
+        notices=tuple(map(localize_sentence, notices)),
     )

@@ -9,19 +9,19 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.figures import interoperability_of
+from ipchain.answers.figures import measure_interoperability
 from ipchain.experiment.runner import Result
 from ipchain.interop.layers import NOT_DELIVERED, SCHEMA_FAULTS, Layer
-from ipchain.interop.office_pairs import Pair
-from ipchain.interop.round_trip import Trip, together
-from ipchain.interop.status import Kappa, conflicts
-from ipchain.metrics.deadlines import Sort, survival
+from ipchain.interop.office_pairs import OfficePair
+from ipchain.interop.round_trip import RoundTrip, sum_round_trips
+from ipchain.interop.status import Kappa, find_label_conflicts
+from ipchain.metrics.deadlines import ClaimKind, count_survival
 from ipchain.metrics.interoperability import Interoperability
 from ipchain.scenario.data.standards import Standards, load_standards
 from ipchain.sentences.localized import LocalizedText, in_every_language
-from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
+from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
 
-MOST_OFFICES: Final = 20
+MAX_TABLE_OFFICES: Final = 20
 """The most offices in a table of pairs; a larger one is unreadable. `ipchain list pairs` shows them all."""
 
 
@@ -192,10 +192,10 @@ class InteropShown(Struct, frozen=True, kw_only=True):
 
 def gather_interop(result: Result) -> InteropShown:
     """Collect the page's data from the same measurements that gave the run its interoperability metrics."""
-    return shown(interoperability_of(result), load_standards())
+    return build_interop_data(measure_interoperability(result), load_standards())
 
 
-def shown(measurements: Interoperability, standards: Standards) -> InteropShown:
+def build_interop_data(measurements: Interoperability, standards: Standards) -> InteropShown:
     """Convert the measurements to page data."""
     offices = measurements.offices
     layers = measurements.layers
@@ -203,8 +203,8 @@ def shown(measurements: Interoperability, standards: Standards) -> InteropShown:
     staleness = measurements.staleness
 
     losses = measurements.losses
-    listed_offices = offices[:MOST_OFFICES]
-    senders = list(dict.fromkeys(home for home, _ in losses))[:MOST_OFFICES]
+    listed_offices = offices[:MAX_TABLE_OFFICES]
+    senders = list(dict.fromkeys(home for home, _ in losses))[:MAX_TABLE_OFFICES]
     routes = {(home, via): losses[home, via] for home in senders for via in listed_offices if via != home}
     other_trips = [trip for route, trip in losses.items() if route not in routes]
     pairs = [pair for pair in measurements.pairs if pair.sender in listed_offices and pair.receiver in listed_offices]
@@ -217,7 +217,7 @@ def shown(measurements: Interoperability, standards: Standards) -> InteropShown:
             for rate in layers.rates
         ),
         stops=tuple(
-            StopShown(layer=layer.value, code=code, said=_reason(code), count=count)
+            StopShown(layer=layer.value, code=code, said=_localize_reason(code), count=count)
             for (layer, code), count in layers.stops.items()
         ),
         strict=_convert_fraction(score.strict),
@@ -229,7 +229,7 @@ def shown(measurements: Interoperability, standards: Standards) -> InteropShown:
         pairs=tuple(map(_convert_pair, pairs)),
         records=measurements.record_count,
         routes=tuple(_convert_route(route, trip, standards) for route, trip in routes.items()),
-        other_routes=_convert_route(("", ""), together(other_trips), standards) if other_trips else None,
+        other_routes=_convert_route(("", ""), sum_round_trips(other_trips), standards) if other_trips else None,
         labels=_list_label_conflicts(standards, offices),
         bound_us=measurements.divergence.bound_us,
         rights=measurements.divergence.rights,
@@ -243,15 +243,15 @@ def shown(measurements: Interoperability, standards: Standards) -> InteropShown:
 
 def _list_deadlines(measurements: Interoperability) -> tuple[DeadlineShown, ...]:
     rows: list[DeadlineShown] = []
-    for sort in Sort:
+    for sort in ClaimKind:
         claims = [claim for claim in measurements.claims if claim.sort is sort]
-        in_time = survival(claims)
+        in_time = count_survival(claims)
         if claims:
             rows.append(DeadlineShown(sort=sort.value, claims=len(claims), without=in_time.without, met=in_time.met))
     return tuple(rows)
 
 
-def _convert_pair(pair: Pair) -> PairShown:
+def _convert_pair(pair: OfficePair) -> PairShown:
     return PairShown(
         sender=pair.sender,
         receiver=pair.receiver,
@@ -267,7 +267,7 @@ def _convert_pair(pair: Pair) -> PairShown:
     )
 
 
-def _convert_route(route: tuple[str, str], trip: Trip, standards: Standards) -> RouteShown:
+def _convert_route(route: tuple[str, str], trip: RoundTrip, standards: Standards) -> RouteShown:
     meanings = (standards.model[name].meaning for name in trip.gone)
     return RouteShown(
         sender=route[0],
@@ -292,7 +292,7 @@ def _list_label_conflicts(standards: Standards, offices: Sequence[str]) -> tuple
             confidence=row.word.confidence.value,
             here=row.where in offices,
         )
-        for conflict in conflicts(standards.table)
+        for conflict in find_label_conflicts(standards.table)
         for row in conflict.rows
     )
 
@@ -309,6 +309,6 @@ def _localize_field_meaning(meaning: Mapping[str, str]) -> LocalizedText:
     return in_every_language(lambda language: meaning.get(language, ""))
 
 
-def _reason(code: str) -> LocalizedText | None:
-    sentence = OF_REGISTERS.get(code) or OF_VOTES.get(code)
+def _localize_reason(code: str) -> LocalizedText | None:
+    sentence = REGISTER_REASONS.get(code) or VOTE_REASONS.get(code)
     return None if sentence is None else sentence.stored()

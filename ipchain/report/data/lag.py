@@ -13,15 +13,15 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.entries import Entries, longest_lag_us
+from ipchain.metrics.entries import Entries, find_longest_lag_us
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, Point, Series, bands_of, thinned
+from ipchain.report.data.series import Band, Point, Series, downsample, list_fault_bands
 
-POINTS: Final = 1_800
+TOTAL_SLOTS: Final = 1_800
 """The total number of time slots for all offices, which gives a drawing of about 60 kB."""
 
-SLOTS: Final = (120, 600)
+SLOTS_PER_OFFICE: Final = (120, 600)
 """The minimum and maximum number of time slots for one office. 600 is one for each unit of the drawing's width."""
 
 _Progress = tuple[Micros, int, int]
@@ -61,9 +61,9 @@ class Lag(Struct, frozen=True):
 
 def gather_lag(run: RunFacts) -> Lag:
     """Compute the lag of every office from the trace of the run."""
-    entries = run.folded(Entries())
-    min_slots, max_slots = SLOTS
-    slots = min(max_slots, max(min_slots, POINTS // len(run.profiles)))
+    entries = run.apply_fold(Entries())
+    min_slots, max_slots = SLOTS_PER_OFFICE
+    slots = min(max_slots, max(min_slots, TOTAL_SLOTS // len(run.profiles)))
     return Lag(
         ended_us=run.end_us,
         final_entries=len(entries.anywhere),
@@ -71,7 +71,7 @@ def gather_lag(run: RunFacts) -> Lag:
         offices=tuple(
             _measure_office(entries, office, run.end_us, slots, tuple(run.down[office])) for office in run.profiles
         ),
-        bands=bands_of(run),
+        bands=list_fault_bands(run),
     )
 
 
@@ -94,10 +94,10 @@ def _measure_office(
         level_again_us=caught_up_us,
         oldest_us=oldest_us,
         oldest_at_us=oldest_at_us,
-        longest_us=longest_lag_us(entries, office, end_us),
+        longest_us=find_longest_lag_us(entries, office, end_us),
         at_end=lags[-1][1],
-        entries=thinned(lags, slots, end_us),
-        age=thinned(ages, slots, end_us),
+        entries=downsample(lags, slots, end_us),
+        age=downsample(ages, slots, end_us),
         down=downtime,
     )
 

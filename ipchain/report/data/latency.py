@@ -1,7 +1,7 @@
 """The data of the latency charts: the time from when a request is due until its own office decides it.
 
-The statistics are those of the metric `time_to_final`. They cover effective requests, and undecided ones that have
-waited 10 s or more: overall, by verb, by office, and during and outside faults. The scatter plot has all requests.
+The statistics are those of the metric `sample_time_to_final`. They cover effective requests, and undecided ones that
+have waited 10 s or more: overall, by verb, by office, and during and outside faults. The scatter plot has all requests.
 """
 
 from collections.abc import Sequence
@@ -10,18 +10,24 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import P99_NEEDS, Sample, SampleFilter, chosen
-from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, time_to_final
+from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99, Sample, SampleFilter, select_sample_values
+from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, sample_time_to_final
 from ipchain.names import Micros
-from ipchain.report.data.series import Band, bands_of, spread_out, windows_during, windows_outside
+from ipchain.report.data.series import (
+    Band,
+    list_fault_bands,
+    list_windows_during_faults,
+    list_windows_outside_faults,
+    sample_indices,
+)
 
-CURVE: Final = 300
+MAX_CURVE_POINTS: Final = 300
 """The most points of one distribution curve. More cannot be told apart in a drawing."""
 
-POINTS: Final = 2_000
+MAX_PLOTTED_REQUESTS: Final = 2_000
 """The most requests in the scatter plot."""
 
-SLOWEST: Final = 200
+SLOWEST_ALWAYS_PLOTTED: Final = 200
 """The number of slowest requests that the scatter plot never omits."""
 
 Group = Literal["all", "verb", "office", "during-faults", "outside-faults"]
@@ -83,7 +89,7 @@ def gather_latency(run: RunFacts) -> Latency:
     requests = run.timings
     end_us = run.end_us
     warm_up_us = run.scenario.warm_up_us
-    bands = bands_of(run)
+    bands = list_fault_bands(run)
     timings = sorted((_time_request(request, end_us) for request in requests), key=lambda timing: timing[0])
     return Latency(
         ended_us=end_us,
@@ -102,7 +108,7 @@ def _list_distributions(
     samples: list[Sample] = []
     undecided_samples: list[Sample] = []
     for request in requests:
-        observation = time_to_final(request, end_us)
+        observation = sample_time_to_final(request, end_us)
         if observation is None:
             continue
         latency_us, observed_at_us = observation
@@ -114,22 +120,27 @@ def _list_distributions(
     entire_run = ((since_us, end_us + 1),)
     groups: list[tuple[Group, str, SampleFilter]] = [("all", "", SampleFilter(entire_run, end_us))]
     if bands:
-        outside_faults = SampleFilter(windows_outside(bands, since_us, end_us), end_us, whole=True)
-        during_faults = SampleFilter(windows_during(bands, since_us, end_us), end_us)
+        outside_faults = SampleFilter(list_windows_outside_faults(bands, since_us, end_us), end_us, whole=True)
+        during_faults = SampleFilter(list_windows_during_faults(bands, since_us, end_us), end_us)
         groups += [("outside-faults", "", outside_faults), ("during-faults", "", during_faults)]
     verbs = sorted({sample.verb for sample in samples})
     groups += [("verb", verb, SampleFilter(entire_run, end_us, verb=verb)) for verb in verbs]
     groups += [("office", office, SampleFilter(entire_run, end_us, office=office)) for office in requests.offices]
 
     return tuple(
-        _build_distribution(group, name, chosen(samples, sample_filter), len(chosen(undecided_samples, sample_filter)))
+        _build_distribution(
+            group,
+            name,
+            select_sample_values(samples, sample_filter),
+            len(select_sample_values(undecided_samples, sample_filter)),
+        )
         for group, name, sample_filter in groups
     )
 
 
 def _build_distribution(group: Group, name: str, latencies: Sequence[Micros], undecided_count: int) -> Spread:
     values = sorted(latencies)
-    curve_indices = spread_out(len(values), CURVE)
+    curve_indices = sample_indices(len(values), MAX_CURVE_POINTS)
 
     def find_percentile(per_cent: int) -> Micros | None:
         """Find a percentile by nearest rank, as `metrics.metric.statistic` does."""
@@ -143,7 +154,7 @@ def _build_distribution(group: Group, name: str, latencies: Sequence[Micros], un
         open=undecided_count,
         p50_us=find_percentile(50),
         p95_us=find_percentile(95),
-        p99_us=find_percentile(99) if len(values) >= P99_NEEDS else None,
+        p99_us=find_percentile(99) if len(values) >= MIN_SAMPLES_FOR_P99 else None,
         most_us=find_percentile(100),
         curve_us=tuple(values[index] for index in curve_indices),
         curve_ranks=tuple(index + 1 for index in curve_indices),
@@ -160,10 +171,13 @@ def _time_request(request: Request, end_us: Micros) -> _Timing:
 def _build_scatter_plot(timings: Sequence[_Timing]) -> Points:
     """Select the requests to plot. `timings` must be sorted by due time."""
     indices: Sequence[int] = range(len(timings))
-    if len(timings) > POINTS:
-        slowest = set(sorted(indices, key=lambda index: timings[index][1], reverse=True)[:SLOWEST])
+    if len(timings) > MAX_PLOTTED_REQUESTS:
+        slowest = set(sorted(indices, key=lambda index: timings[index][1], reverse=True)[:SLOWEST_ALWAYS_PLOTTED])
         remaining = [index for index in indices if index not in slowest]
-        sampled = {remaining[position] for position in spread_out(len(remaining), POINTS - SLOWEST)}
+        sampled = {
+            remaining[position]
+            for position in sample_indices(len(remaining), MAX_PLOTTED_REQUESTS - SLOWEST_ALWAYS_PLOTTED)
+        }
         indices = sorted(slowest | sampled)
     return Points(
         due_us=tuple(timings[index][0] for index in indices),

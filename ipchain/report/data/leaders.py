@@ -9,10 +9,10 @@ from ipchain.consensus.model import RoundWord
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, Point, Series, bands_of, thinned
+from ipchain.report.data.series import Band, Point, Series, downsample, list_fault_bands
 from ipchain.trace import LeaderChosen, RoundEntered
 
-MOST_PERIODS: Final = 400
+MAX_PERIODS: Final = 400
 """The most periods of leadership to draw and list. Later ones are only counted."""
 
 ROUND_SLOTS: Final = 600
@@ -70,14 +70,14 @@ def gather_leaders(run: RunFacts) -> Leaders:
         ended_us=end_us,
         round_word=MODELS[run.scenario.consensus.model].round_word,
         offices=tuple(run.profiles),
-        reigns=tuple(reigns[:MOST_PERIODS]),
+        reigns=tuple(reigns[:MAX_PERIODS]),
         reigns_of=len(reigns),
-        vacancies=vacancies[:MOST_PERIODS],
+        vacancies=vacancies[:MAX_PERIODS],
         vacancies_of=len(vacancies),
         led_us=tuple(run.led_us.values()),
         vacant_us=sum(stop - start for start, stop in vacancies),
         longest_vacant=max(vacancies, key=lambda vacancy: vacancy[1] - vacancy[0], default=None),
-        rounds=thinned(highest_rounds, ROUND_SLOTS, end_us),
+        rounds=downsample(highest_rounds, ROUND_SLOTS, end_us),
         with_leader=len({event.round for _, event in run.trace.only(LeaderChosen) if type(event) is LeaderChosen}),
-        bands=bands_of(run),
+        bands=list_fault_bands(run),
     )

@@ -13,7 +13,7 @@ from msgspec import Struct, json
 from msgspec.structs import replace
 
 from ipchain.answers.model import StepLine
-from ipchain.answers.moves import lies_entered
+from ipchain.answers.moves import find_accepted_forgeries
 from ipchain.diagram.model import Diagram
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.packets import Journey
@@ -24,26 +24,26 @@ from ipchain.report.data.head import Named, gather_named
 from ipchain.report.data.must_hold import MustHold, gather_must_hold
 from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.story import Story, gather_story
-from ipchain.report.data.title_places import Tone, title_places
-from ipchain.report.provenance import reproduce_run
+from ipchain.report.data.title_places import Tone, list_title_locations
+from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary
-from ipchain.scenario.completing.captions import purpose_of
+from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledger_promise, offices_abroad
+from ipchain.scenario.parts import describe_fault_tolerance, list_offices_abroad
 from ipchain.scenario.sections.faults import Fault, KeyFault, RelayFault
 from ipchain.scenario.sections.steps import Assign, License, Propose, Recognise, Register, Step, Vote
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import answer_clause, make_literal_clause, reason
+from ipchain.sentences.clauses import answer_clause, describe_reason_code, make_literal_clause
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
-from ipchain.sentences.visible_text import json_visible
+from ipchain.sentences.visible_text import escape_json_controls
 from ipchain.trace import OnLedger, PacketSettled, ProofCarried, ProofRefused
 
 FILE: Final = "data/ledgers.json"
 FOLDER: Final = "ledgers"
 """Holds one subfolder for each ledger, with that ledger's own page, summary, events and blocks."""
 
-MOST_STEPS_DRAWN: Final = 40
+MAX_STEPS_DRAWN: Final = 40
 _MAX_FAULTS_DRAWN: Final = 12
 _MAX_TITLES_DRAWN: Final = 4
 
@@ -139,9 +139,9 @@ class LedgersData(Struct, frozen=True, kw_only=True):
     first_sheet: FirstSheet | None = None
 
 
-def as_json(data: LedgersData) -> bytes:
+def encode_ledgers_data(data: LedgersData) -> bytes:
     """Encode the data as UTF-8 JSON, with control characters and direction marks escaped."""
-    return json_visible(json.encode(data)) + b"\n"
+    return escape_json_controls(json.encode(data)) + b"\n"
 
 
 def collect_ledgers_data(
@@ -149,7 +149,7 @@ def collect_ledgers_data(
 ) -> LedgersData:
     """Collect the data of a run with several ledgers."""
     scenario = run.scenario
-    step_numbers = {step.id: number for number, step in enumerate(scenario.steps[:MOST_STEPS_DRAWN], 1)}
+    step_numbers = {step.id: number for number, step in enumerate(scenario.steps[:MAX_STEPS_DRAWN], 1)}
     arrows = tuple(_list_arrows(run, step_numbers))
     marks = (
         *_list_step_marks(run, step_numbers, {arrow.number for arrow in arrows}),
@@ -159,9 +159,7 @@ def collect_ledgers_data(
     faults = tuple(_list_fault_spans(run))
     titles = tuple(_list_title_rows(run))
     is_drawn_whole = (
-        len(scenario.steps) <= MOST_STEPS_DRAWN
-        and len(faults) <= _MAX_FAULTS_DRAWN
-        and len(titles) <= _MAX_TITLES_DRAWN
+        len(scenario.steps) <= MAX_STEPS_DRAWN and len(faults) <= _MAX_FAULTS_DRAWN and len(titles) <= _MAX_TITLES_DRAWN
     )
 
     assert summary.answer is not None
@@ -170,7 +168,7 @@ def collect_ledgers_data(
         language=language,
         authors_language=scenario.language,
         summary=summary,
-        command=reproduce_run(summary, "scenario.yaml"),
+        command=format_command_for_summary(summary, "scenario.yaml"),
         lanes=tuple(_list_lanes(run)),
         marks=marks,
         arrows=arrows,
@@ -183,10 +181,10 @@ def collect_ledgers_data(
         diagram=diagram,
         must_hold=gather_must_hold(run, summary),
     )
-    return with_first_sheet(data, run)
+    return add_first_sheet(data, run)
 
 
-def with_first_sheet(data: LedgersData, run: RunFacts) -> LedgersData:
+def add_first_sheet(data: LedgersData, run: RunFacts) -> LedgersData:
     """Add the first sheet and the picture, with the names and story that it needs. Earlier releases stored none."""
     answer = data.summary.answer
     story = gather_story(run, data.summary)
@@ -200,7 +198,7 @@ def _list_lanes(run: RunFacts) -> Iterator[Lane]:
         yield Lane(
             name=ledger.name,
             offices=tuple(run.names.office(code).stored() for code in ledger.offices),
-            promise=ledger_promise(ledger.consensus, ledger.governance).stored(),
+            promise=describe_fault_tolerance(ledger.consensus, ledger.governance).stored(),
         )
 
 
@@ -208,7 +206,7 @@ def _build_step_row(run: RunFacts, step: Step, line: StepLine) -> StepRow:
     """Build a step's row. It explains the reason for a refusal, of which the terminal shows only the code."""
     outcome = line.became
     if code := run.results[line.step].reason:
-        outcome = answer_clause("link-line-why", became=line.became, reason=reason(code)).stored()
+        outcome = answer_clause("link-line-why", became=line.became, reason=describe_reason_code(code)).stored()
     caption = caption_step(step, run.scenario, run.names)
     return StepRow(say=caption, ledgers=_list_ledgers_of_step(run, step), became=outcome)
 
@@ -219,8 +217,8 @@ def _list_ledgers_of_step(run: RunFacts, step: Step) -> tuple[str, ...]:
         return run.steps[step.act.source].ledger, step.ledger
 
     scenario = run.scenario
-    foreign_offices = set(offices_abroad(step, scenario))
-    peers = {link.peer_of(step.ledger) for link in scenario.links if step.ledger in link.between}
+    foreign_offices = set(list_offices_abroad(step, scenario))
+    peers = {link.get_peer(step.ledger) for link in scenario.links if step.ledger in link.between}
     if len(peers) > 1:
         peers.discard(scenario.registry)
     receivers = [
@@ -261,7 +259,7 @@ def _list_affected_ledgers(scenario: Scenario, fault: Fault) -> tuple[str, ...]:
 
 
 def _list_title_rows(run: RunFacts) -> Iterator[TitleRow]:
-    for right, locations in title_places(run):
+    for right, locations in list_title_locations(run):
         end_times = [*(from_us for from_us, *_ in locations[1:]), run.end_us]
         spans = tuple(
             Span(from_us=from_us, until_us=until_us, ledgers=ledgers, label=label.stored(), tone=tone)
@@ -288,7 +286,7 @@ def _list_arrows(run: RunFacts, step_numbers: dict[str, int]) -> Iterator[Arrow]
         if not is_drawn or journey.sent.kind == "holder":
             continue
 
-        receiver = links[journey.sent.link].peer_of(journey.sender)
+        receiver = links[journey.sent.link].get_peer(journey.sender)
         label = answer_clause("mark-revocation" if _is_revocation(journey) else f"mark-packet-{journey.sent.kind}")
         is_acknowledged = journey.taken_at is not None and journey.settled_as == journey.reason
         yield Arrow(
@@ -352,7 +350,7 @@ def _describe_step_briefly(run: RunFacts, step: Step) -> Sentence:
     if isinstance(act, Assign):
         return answer_clause("mark-sale", party=run.names.party(act.assignee))
     if isinstance(act, Propose):
-        return make_literal_clause(run.names.written(partial(purpose_of, act.content)))
+        return make_literal_clause(run.names.written(partial(describe_motion, act.content)))
     if isinstance(act, Vote) and run.outcome(step.id) != "refused":
         yes_votes = sum(choice == "yes" for _, choice in act.ballots)
         return answer_clause("mark-vote", count=yes_votes, outcome=run.outcome(step.id))
@@ -373,7 +371,7 @@ def _list_forged_proof_marks(run: RunFacts) -> Iterator[Mark]:
     for at_us, record in run.events(OnLedger):
         event = record.seen
         if type(event) is ProofRefused and (record.ledger, event.reference) in forgeries:
-            peer = links[event.link].peer_of(record.ledger)
+            peer = links[event.link].get_peer(record.ledger)
             refusal_times.setdefault((record.ledger, peer), []).append(at_us)
 
     for (ledger, peer), times in refusal_times.items():
@@ -383,7 +381,7 @@ def _list_forged_proof_marks(run: RunFacts) -> Iterator[Mark]:
 
 def _list_incident_marks(run: RunFacts) -> Iterator[Mark]:
     """Yield a mark where a forged proof was accepted, conflicting proofs halted a link, or a packet timed out."""
-    for at_us, ledger, _ in lies_entered(run):
+    for at_us, ledger, _ in find_accepted_forgeries(run):
         yield _build_incident_mark(at_us, ledger, answer_clause("mark-false-list"))
     for at_us, record in run.events(OnLedger):
         event = record.seen

@@ -13,21 +13,21 @@ from msgspec.structs import replace
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.coexisting_marks import CoexistingMarks
-from ipchain.metrics.deals import DealSeen
-from ipchain.metrics.legal_effect import ShownEffect, legal_effects
-from ipchain.metrics.licence_conflicts import licence_conflicts
-from ipchain.metrics.priority import PriorityClaim, survivors
+from ipchain.metrics.deals import DealStatus
+from ipchain.metrics.legal_effect import ReportedEffect, collect_legal_effects
+from ipchain.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.metrics.priority import PriorityClaim, count_surviving_claims
 from ipchain.names import OfficeId
-from ipchain.report.data.story import Story, reason_said
-from ipchain.rights.acts import kind_of
+from ipchain.report.data.story import Story, localize_reason
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.checking.times import latest_start
-from ipchain.scenario.data.offices import known_codes, load_profile
+from ipchain.scenario.checking.step_dates import find_latest_start_date
+from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.sections.steps import License
 from ipchain.sentences.localized import LocalizedText
 from ipchain.trace import BlockCommitted, EffectShown, EntryExecuted, LifeShown, Requested
 
-MOST_ACTS = 40
+MAX_ACTS = 40
 """The most acts on a page; the trace has all."""
 
 
@@ -160,17 +160,17 @@ def gather_legal(run: RunFacts, story: Story) -> LegalShown:
     # Finding licence conflicts decodes every entry, so skip it unless a step grants a licence. Only steps can.
     has_licences = any(isinstance(step.act, License) for step in run.scenario.steps)
     records = run.trace.only(BlockCommitted, EntryExecuted, EffectShown) if has_licences else ()
-    conflicts = licence_conflicts(records, latest_start(run.scenario))
+    conflicts = find_licence_conflicts(records, find_latest_start_date(run.scenario))
 
     finished_deals = [deal for deal in run.deals if deal.ending != "open"]
     return LegalShown(
-        acts=acts[:MOST_ACTS],
-        left_out=max(0, len(acts) - MOST_ACTS),
+        acts=acts[:MAX_ACTS],
+        left_out=max(0, len(acts) - MAX_ACTS),
         lives=tuple(map(_build_life_row, lives)),
         deals=tuple(map(_convert_deal, run.deals)),
         whole_deals=(sum(deal.ending != "half-done" for deal in finished_deals), len(finished_deals)),
-        claims=tuple(map(_claim, run.claims)),
-        surviving_claims=survivors(run.claims),
+        claims=tuple(map(_convert_claim, run.claims)),
+        surviving_claims=count_surviving_claims(run.claims),
         true_conflicts=conflicts.true,
         noticed=len(conflicts.noticed),
         refused_for_conflict=conflicts.refused,
@@ -184,7 +184,7 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActShown]:
     if not run.effects:
         return
     effect_records = ((run.end_us, effect) for step_effects in run.effects.values() for effect in step_effects)
-    effects = legal_effects((*run.trace.only(EntryExecuted, Requested), *effect_records))
+    effects = collect_legal_effects((*run.trace.only(EntryExecuted, Requested), *effect_records))
     contested_steps = {reference for key in story.keys for reference in key.contested}
     captions = {step.id: step.say for step in story.steps}
 
@@ -203,7 +203,7 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActShown]:
             contract_on=date.fromisoformat(first_effect.contract_on),
             entered_on=None if first_effect.verb == "extend" else _parse_optional_date(first_effect.entered_on),
             exclusive=isinstance(step.act, License) and step.act.exclusive,
-            refused=reason_said(result.reason) if result.outcome == "refused" else None,
+            refused=localize_reason(result.reason) if result.outcome == "refused" else None,
             conflicts=first_effect.conflicts,
             contestable=step_id in contested_steps,
             stopped_at=_list_freezing_offices(run, first_effect.right),
@@ -214,11 +214,11 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActShown]:
 def _list_freezing_offices(run: RunFacts, right: str) -> tuple[str, ...]:
     """List the offices whose latest order on the right is a freezing order."""
     final_entries = (entry for _, entry in run.executions.get(right, ()) if entry.outcome == "final")
-    latest_orders = {entry.signer: entry.verb for entry in final_entries if kind_of(entry.verb).is_order}
+    latest_orders = {entry.signer: entry.verb for entry in final_entries if get_act_kind(entry.verb).is_order}
     return tuple(sorted(office for office, verb in latest_orders.items() if verb == "freeze"))
 
 
-def _build_effect_row(timed_effect: ShownEffect, run: RunFacts) -> EffectRow:
+def _build_effect_row(timed_effect: ReportedEffect, run: RunFacts) -> EffectRow:
     effect = timed_effect.shown
     return EffectRow(
         office=effect.office,
@@ -230,7 +230,7 @@ def _build_effect_row(timed_effect: ShownEffect, run: RunFacts) -> EffectRow:
         held_us=timed_effect.held_after_us,
         reason=effect.reason,
         facts=effect.facts,
-        refusal=next((reason_said(value) for name, value in effect.facts if name == "refusal"), None),
+        refusal=next((localize_reason(value) for name, value in effect.facts if name == "refusal"), None),
         grounds=tuple(_build_ground(ground, effect, run) for ground in effect.grounds),
     )
 
@@ -243,7 +243,7 @@ def _build_ground(traced_ground: tuple[str, ...], effect: EffectShown, run: RunF
     leaf, value, source, as_of, confidence, _note = traced_ground
     ground = GroundShown(leaf=leaf, value=value, source=source, as_of=date.fromisoformat(as_of), confidence=confidence)
     kind = _find_kind_of_right(run, effect.right)
-    installed_profiles = (load_profile(effect.office),) if effect.office in known_codes() else ()
+    installed_profiles = (load_profile(effect.office),) if effect.office in list_offices_with_file() else ()
 
     for profile in (run.files[effect.office], *installed_profiles):
         fact = profile.legal.fact(leaf, kind)
@@ -280,12 +280,12 @@ def _build_life_row(life: LifeShown) -> LifeRow:
     )
 
 
-def _convert_deal(deal: DealSeen) -> DealShown:
-    steps = tuple((step, outcome, reason_said(reason)) for step, outcome, reason in deal.steps)
+def _convert_deal(deal: DealStatus) -> DealShown:
+    steps = tuple((step, outcome, localize_reason(reason)) for step, outcome, reason in deal.steps)
     return DealShown(deal=deal.deal, ending=deal.ending, steps=steps)
 
 
-def _claim(claim: PriorityClaim) -> ClaimShown:
+def _convert_claim(claim: PriorityClaim) -> ClaimShown:
     return ClaimShown(
         step=claim.reference,
         office=OfficeId(claim.office),

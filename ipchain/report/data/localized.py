@@ -2,23 +2,23 @@
 
 from collections.abc import Callable
 
-from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.completing.run_names import names_of
+from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.completing.run_names import build_display_names
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import translate
 
 
-def localized(sentence: str) -> LocalizedText:
+def localize_sentence(sentence: str) -> LocalizedText:
     """Translate a sentence of the catalogue into every language."""
     return in_every_language(lambda language: translate(sentence, language))
 
 
-def with_names(scenario: Scenario, write: Callable[[Names], str]) -> LocalizedText:
+def localize_with_names(scenario: Scenario, write: Callable[[DisplayNames], str]) -> LocalizedText:
     """Call `write` once per language, with the names that the offices have in it."""
-    return in_every_language(lambda language: write(names_of(scenario, language)))
+    return in_every_language(lambda language: write(build_display_names(scenario, language)))
 
 
-def authors_text(text: str) -> LocalizedText:
+def wrap_author_text(text: str) -> LocalizedText:
     """Put a text of the scenario's author on one line, and use it untranslated for every language."""
     return in_every_language(lambda _: " ".join(text.split()), own=True)

@@ -10,13 +10,13 @@ from msgspec import Meta, Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
-from ipchain.metrics.weak_points import fewest_by_protocol
+from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.names import Micros
-from ipchain.report.costs import busy_shares, paid_by_office
-from ipchain.report.data.localized import localized
+from ipchain.report.costs import list_busy_shares, tabulate_office_payments
+from ipchain.report.data.localized import localize_sentence
 from ipchain.report.summary import Summary
-from ipchain.scenario.sections.costs import clients_text, costs_text
-from ipchain.scenario.sections.metric_words import DEFINITIONS, PER_YEAR
+from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
+from ipchain.scenario.sections.metric_words import DEFINITIONS, YEARLY_METRIC_NAMES
 from ipchain.sentences.localized import LocalizedText
 
 
@@ -85,7 +85,7 @@ def gather_measured(result: Result, summary: Summary, requests: int) -> How:
             Metric(
                 name=metric.name,
                 unit=metric.unit,
-                definition=localized(DEFINITIONS.get(metric.name, metric.definition)),
+                definition=localize_sentence(DEFINITIONS.get(metric.name, metric.definition)),
                 samples=metric.samples,
                 stats=tuple(metric.stats.items()),
             )
@@ -96,9 +96,9 @@ def gather_measured(result: Result, summary: Summary, requests: int) -> How:
 
 
 def _list_resource_use(result: Result) -> Iterator[Paid]:
-    for office, usage in paid_by_office(result).items():
+    for office, usage in tabulate_office_payments(result).items():
         totals: list[tuple[int, int] | None] = []
-        for run_metric, yearly_metric in PER_YEAR.items():
+        for run_metric, yearly_metric in YEARLY_METRIC_NAMES.items():
             totals.append((usage[run_metric], usage[yearly_metric]) if run_metric in usage else None)
         storage, traffic, processor_time = totals
         if storage and traffic:
@@ -109,7 +109,7 @@ def _collect_assumptions(result: Result) -> Assumed:
     scenario, network = result.scenario, result.scenario.network
     model = MODELS[scenario.consensus.model]
     members = len(scenario.consensus.members)
-    thresholds = fewest_by_protocol(model.name, scenario.powers)
+    thresholds = compute_minimum_counts(model.name, scenario.powers)
     return Assumed(
         paper=model.paper,
         trust=model.trust,
@@ -127,7 +127,7 @@ def _collect_assumptions(result: Result) -> Assumed:
         uplink_bps=network.uplink_bps,
         processing_us=network.processing_us,
         reviewed=tuple((office.code, office.review_us) for office in scenario.offices if office.review_us),
-        costs="" if scenario.costs is None else costs_text(scenario.costs),
-        clients="" if scenario.clients is None else clients_text(scenario.clients),
-        busy_ppm=tuple((office, int(share * 1_000_000)) for office, share in busy_shares(result)),
+        costs="" if scenario.costs is None else format_costs_inline(scenario.costs),
+        clients="" if scenario.clients is None else format_client_link(scenario.clients),
+        busy_ppm=tuple((office, int(share * 1_000_000)) for office, share in list_busy_shares(result)),
     )

@@ -15,9 +15,9 @@ from msgspec import Struct
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import invariant
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import of_samples
+from ipchain.metrics.metric import compute_sample_statistic
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, bands_of
+from ipchain.report.data.series import Band, list_fault_bands
 from ipchain.simulation import service_queue
 from ipchain.trace import (
     NEVER,
@@ -41,13 +41,13 @@ from ipchain.trace import (
 )
 from ipchain.trace.packed_messages import PackedMessages
 
-MOST: Final = 25_000
+MAX_EVENTS: Final = 25_000
 """The most events on one page. They take about 0.5 MB."""
 
-STATIC: Final = 400
+MAX_STATIC_MESSAGES: Final = 400
 """The most messages in the window that is drawn without scripts."""
 
-SLANT: Final = 60
+MAX_WINDOW_IN_DELAYS: Final = 60
 """The longest window, in multiples of the 90th percentile of message delay. In a longer one arrows look vertical."""
 
 # The fates of a message.
@@ -117,20 +117,20 @@ def gather_messages(run: RunFacts) -> Messages:
     """Collect the messages and events around the first failure or fault."""
     offices = tuple(run.profiles)
     office_indices = {office: index for index, office in enumerate(offices)}
-    bands = bands_of(run)
+    bands = list_fault_bands(run)
     failure_us, fault_id, check_id = _find_first_failure(run, bands)
     focus_us = failure_us or 0
 
     office_events = run.trace.only(*_MARKED_EVENTS)
     focus_index = bisect_left(office_events, focus_us, key=_get_time)
-    nearby_events = office_events[max(0, focus_index - MOST - 1) : focus_index + MOST + 1]
+    nearby_events = office_events[max(0, focus_index - MAX_EVENTS - 1) : focus_index + MAX_EVENTS + 1]
     marks = [(now, *_describe_mark(event)) for now, event in nearby_events]
     marks = [mark for mark in marks if mark[2] in office_indices]  # a deposit can be proved on another ledger
 
     traffic = cast("list[tuple[Micros, Sent | Lost | PackedMessages]]", run.trace.only(Sent, Lost, PackedMessages))
     counts_by_kind = run.trace.counts if traffic else {}
     message_count = sum(counts_by_kind.values())
-    nearby_traffic = _near(traffic, message_count, focus_us)
+    nearby_traffic = _slice_traffic_around(traffic, message_count, focus_us)
     may_wait = run.result.live is not None or service_queue.is_needed(run.scenario) or run.scenario.skip_quiet
     log = _MessageLog(office_indices, may_wait=may_wait, is_partial=nearby_traffic.start > 0)
     log.kinds = {kind: index for index, kind in enumerate(counts_by_kind)}
@@ -144,14 +144,14 @@ def gather_messages(run: RunFacts) -> Messages:
     # Messages and marks share one limit, so the excerpt is a range of their merged sequence.
     event_count = len(log.rows) + len(marks)
     events_before = bisect_left(log.rows, focus_us, key=_get_time) + bisect_left(marks, focus_us, key=_get_time)
-    first_event = max(0, min(events_before - MOST // 10, event_count - MOST))
+    first_event = max(0, min(events_before - MAX_EVENTS // 10, event_count - MAX_EVENTS))
     first_row, first_mark = _count_rows_and_marks(log.rows, marks, first_event)
-    end_row, end_mark = _count_rows_and_marks(log.rows, marks, first_event + MOST)
+    end_row, end_mark = _count_rows_and_marks(log.rows, marks, first_event + MAX_EVENTS)
     rows = log.rows[first_row:end_row]
     marks = marks[first_mark:end_mark]
 
     since_us = 0 if first_event == 0 else min(map(_get_time, (*rows[:1], *marks[:1])))
-    reaches_the_end = first_event + MOST >= event_count
+    reaches_the_end = first_event + MAX_EVENTS >= event_count
     until_us = run.end_us if reaches_the_end else max(map(_get_time, (*rows[-1:], *marks[-1:])))
     times = list(map(_get_time, rows or marks))
     delays = [row[4] for row in rows]
@@ -169,7 +169,7 @@ def gather_messages(run: RunFacts) -> Messages:
         start_us=failure_us,
         start_fault=fault_id,
         start_check=check_id,
-        first=_first(times, delays, since_us, until_us, failure_us),
+        first=_choose_first_window(times, delays, since_us, until_us, failure_us),
         bands=bands,
     )
 
@@ -197,11 +197,11 @@ def _count_rows_and_marks(
     return event_count - mark_count, mark_count
 
 
-def _near(
+def _slice_traffic_around(
     traffic: Sequence[tuple[Micros, Sent | Lost | PackedMessages]], message_count: int, focus_us: Micros
 ) -> slice:
-    """Select more than `MOST` messages on each side of `focus_us`, and all that are in flight together with them."""
-    if message_count <= MOST:
+    """Select more than `MAX_EVENTS` messages on each side of `focus_us`, and all in flight with them."""
+    if message_count <= MAX_EVENTS:
         return slice(0, len(traffic))
     extents = [_measure_extent(event) for _, event in traffic]
     messages_before = list(accumulate((count for count, _ in extents), initial=0))
@@ -209,8 +209,8 @@ def _near(
     times = [now for now, _ in traffic]
 
     focus_index = bisect_left(times, focus_us)
-    start = max(0, bisect_left(messages_before, messages_before[max(0, focus_index - 1)] - MOST) - 1)
-    stop = bisect_left(messages_before, messages_before[focus_index] + MOST + 1)
+    start = max(0, bisect_left(messages_before, messages_before[max(0, focus_index - 1)] - MAX_EVENTS) - 1)
+    stop = bisect_left(messages_before, messages_before[focus_index] + MAX_EVENTS + 1)
     if start:
         start = min(start, bisect_left(all_arrived_us, times[start]))
     if stop < len(traffic):
@@ -240,25 +240,25 @@ def _find_first_failure(run: RunFacts, bands: tuple[Band, ...]) -> tuple[Micros 
     return bands[0].since_us, bands[0].fault, ""
 
 
-def _first(
+def _choose_first_window(
     times: list[Micros], delays: list[int], since_us: Micros, until_us: Micros, failure_us: Micros | None
 ) -> tuple[Micros, Micros]:
-    """Choose the initial window: at most `STATIC` messages, beginning shortly before the failure."""
+    """Choose the initial window: at most `MAX_STATIC_MESSAGES` messages, beginning shortly before the failure."""
     focus_us = since_us if failure_us is None else failure_us
     focus_index = bisect_left(times, focus_us)
-    lead_in = STATIC // 10  # messages before the failure
-    end_index = focus_index + STATIC - lead_in
+    lead_in = MAX_STATIC_MESSAGES // 10  # messages before the failure
+    end_index = focus_index + MAX_STATIC_MESSAGES - lead_in
     end_us = max(times[end_index], focus_us + 1) if end_index < len(times) else until_us
-    p90_delay, _ = of_samples("p90", list(filter(None, delays)))
+    p90_delay, _ = compute_sample_statistic("p90", list(filter(None, delays)))
     if p90_delay is not None:
-        end_us = min(end_us, focus_us + SLANT * int(p90_delay))
+        end_us = min(end_us, focus_us + MAX_WINDOW_IN_DELAYS * int(p90_delay))
 
     if end_us <= focus_us:
         # For a failure at the very end, show the messages before it.
-        earliest_us = times[max(0, focus_index - STATIC)] if times else since_us
+        earliest_us = times[max(0, focus_index - MAX_STATIC_MESSAGES)] if times else since_us
         length_us = end_us - earliest_us
         if p90_delay is not None:
-            length_us = min(length_us, SLANT * int(p90_delay))
+            length_us = min(length_us, MAX_WINDOW_IN_DELAYS * int(p90_delay))
         return max(0, end_us - max(1, length_us)), max(1, end_us)
 
     earliest_us = times[focus_index - lead_in] if focus_index > lead_in else since_us

@@ -15,12 +15,12 @@ from msgspec.structs import replace
 
 from ipchain.experiment.facts.split import Split
 from ipchain.names import Micros
-from ipchain.report.data.series import spread_out
+from ipchain.report.data.series import sample_indices
 from ipchain.report.data.story import StepShown, Story
-from ipchain.report.data.tracks import AT_ONCE, Subject, Tracks, When
+from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US, Subject, TrackBuilder, When
 from ipchain.trace import EntryExecuted
 
-MOST_SCENES: Final = 40
+MAX_SCENES: Final = 40
 
 SceneKind = Literal["step", "asked", "decided", "fault", "fault-ends", "key", "leader", "date", "split", "end"]
 
@@ -53,7 +53,7 @@ class Moment(Struct, frozen=True):
 
 
 def list_moments(
-    story: Story, tracks: Tracks, subject: Subject, split: Split | None, question_steps: set[str]
+    story: Story, tracks: TrackBuilder, subject: Subject, split: Split | None, question_steps: set[str]
 ) -> list[Moment]:
     """List all candidates for a scene in time order. `question_steps` are the ids of the steps in question."""
     run = tracks.run
@@ -69,19 +69,19 @@ def list_moments(
 
 
 def select_moments(moments: list[Moment]) -> list[Moment]:
-    """Select at most `MOST_SCENES` moments, highest rank first. A rank that does not fit is sampled evenly."""
+    """Select at most `MAX_SCENES` moments, highest rank first. A rank that does not fit is sampled evenly."""
     selected: list[int] = []
     for rank in sorted({moment.rank for moment in moments}, reverse=True):
         candidates = [index for index, moment in enumerate(moments) if moment.rank == rank]
-        free_slots = MOST_SCENES - len(selected)
+        free_slots = MAX_SCENES - len(selected)
         if free_slots > 1:
-            selected += [candidates[index] for index in spread_out(len(candidates), free_slots)]
+            selected += [candidates[index] for index in sample_indices(len(candidates), free_slots)]
         else:
             selected += candidates[:free_slots]
     return [moments[index] for index in sorted(selected)]
 
 
-def _list_fault_moments(story: Story, tracks: Tracks) -> Iterator[Moment]:
+def _list_fault_moments(story: Story, tracks: TrackBuilder) -> Iterator[Moment]:
     """Yield the start and end of each fault, and the end of each office's key."""
     for index, fault in enumerate(story.faults):
         if fault.began_us is not None:
@@ -92,7 +92,7 @@ def _list_fault_moments(story: Story, tracks: Tracks) -> Iterator[Moment]:
         yield Moment(tracks.add_date(key.at_us), "key", index, _RANK_NOTABLE)
 
 
-def _list_step_moments(story: Story, tracks: Tracks, question_steps: set[str]) -> Iterator[Moment]:
+def _list_step_moments(story: Story, tracks: TrackBuilder, question_steps: set[str]) -> Iterator[Moment]:
     if not story.steps:
         return
     execution_times: dict[str, list[Micros]] = {}
@@ -104,11 +104,11 @@ def _list_step_moments(story: Story, tracks: Tracks, question_steps: set[str]) -
         if step.due_us is None or step.verb == "jump":
             continue
         rank = _rank_step(step, question_steps)
-        has_to_wait = step.decided_us is None or step.decided_us - step.due_us > AT_ONCE
+        has_to_wait = step.decided_us is None or step.decided_us - step.due_us > MAX_PROMPT_DELAY_US
         if has_to_wait:
             yield Moment((tracks.calendar.on(step.due_us), step.due_us), "asked", index, rank)
         if step.decided_us is not None:
-            cutoff_us = step.decided_us + AT_ONCE
+            cutoff_us = step.decided_us + MAX_PROMPT_DELAY_US
             replicated_us = max((at_us for at_us in execution_times.get(step.id, ()) if at_us <= cutoff_us), default=0)
             kind: SceneKind = "decided" if has_to_wait else "step"
             yield Moment(tracks.decided[step.id], kind, index, rank, replicated_us)
@@ -120,19 +120,19 @@ def _rank_step(step: StepShown, question_steps: set[str]) -> int:
     return _RANK_NOTABLE if step.outcome in _NOTABLE_OUTCOMES else _RANK_ROUTINE
 
 
-def _list_leader_changes(tracks: Tracks) -> list[Moment]:
+def _list_leader_changes(tracks: TrackBuilder) -> list[Moment]:
     """List the changes of leader other than by rotation. List none if they are too frequent to be of interest."""
     takeovers = [
         reign
         for previous_reign, reign in pairwise(tracks.run.leadership.reigns)
         if not reign.follows and reign.office != previous_reign.office
     ]
-    if len(takeovers) > MOST_SCENES // 4:
+    if len(takeovers) > MAX_SCENES // 4:
         return []
     return [Moment(tracks.add_date(reign.since), "leader") for reign in takeovers]
 
 
-def _list_legal_dates(subject: Subject, tracks: Tracks) -> Iterator[Moment]:
+def _list_legal_dates(subject: Subject, tracks: TrackBuilder) -> Iterator[Moment]:
     """Yield the dates inside a jump of the calendar on which the subject changes."""
     for when in sorted({change.when for change in subject.list_changes()}):
         _, at_us = when
@@ -141,14 +141,14 @@ def _list_legal_dates(subject: Subject, tracks: Tracks) -> Iterator[Moment]:
             yield Moment(when, "date")
 
 
-def _build_split_moment(split_us: Micros, subject: Subject, tracks: Tracks) -> Moment:
+def _build_split_moment(split_us: Micros, subject: Subject, tracks: TrackBuilder) -> Moment:
     """Build the moment at which the ledger split, to be shown once the offices have taken their sides."""
     change_times = (change.when[1] for change in subject.list_changes())
-    settled_us = max((at_us for at_us in change_times if at_us <= split_us + AT_ONCE), default=0)
+    settled_us = max((at_us for at_us in change_times if at_us <= split_us + MAX_PROMPT_DELAY_US), default=0)
     return Moment(tracks.add_date(split_us), "split", rank=_RANK_ESSENTIAL, shown_us=settled_us)
 
 
-def _schedule(moments: list[Moment], tracks: Tracks) -> list[Moment]:
+def _schedule(moments: list[Moment], tracks: TrackBuilder) -> list[Moment]:
     """Sort the moments, and postpone each to its `shown_us`, but not past the next fault or into another day."""
     boundaries = sorted(moment.when[1] for moment in moments if moment.kind in {"fault", "fault-ends", "end"})
     latest = tracks.add_date(0)

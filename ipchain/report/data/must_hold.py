@@ -6,10 +6,11 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.localized import authors_text, localized, with_names
+from ipchain.report.data.localized import localize_sentence, localize_with_names, wrap_author_text
 from ipchain.report.summary import CheckWord, Counts, Evidence, Judged, Summary, VerdictWord
-from ipchain.scenario.completing.requirements import promise_of, requirement
-from ipchain.scenario.sections.expectations import is_needed
+from ipchain.scenario.completing.requirements import describe_guarantee
+from ipchain.scenario.completing.requirements import describe_requirement as requirement
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.localized import LocalizedText
 
 
@@ -58,18 +59,18 @@ def gather_must_hold(run: RunFacts, summary: Summary) -> MustHold:
 
     def describe_requirement(check: Judged) -> LocalizedText:
         if check.built_in:
-            return localized(promise_of(check.id))
+            return localize_sentence(describe_guarantee(check.id))
         expectation = expectations[check.id]
         if expectation.say:
-            return authors_text(check.required)
-        return with_names(run.scenario, partial(requirement, expectation))
+            return wrap_author_text(check.required)
+        return localize_with_names(run.scenario, partial(requirement, expectation))
 
     return MustHold(
         verdict=summary.verdict,
         strict=summary.strict,
         counts=summary.expectations,
         checks=tuple(
-            _build_check(check, describe_requirement(check), localized(verdict.observed), strict=summary.strict)
+            _build_check(check, describe_requirement(check), localize_sentence(verdict.observed), strict=summary.strict)
             for check, verdict in zip(summary.checks, run.result.verdicts, strict=True)
         ),
     )
@@ -79,7 +80,7 @@ def _build_check(check: Judged, required: LocalizedText, observed: LocalizedText
     return Shown(
         id=check.id,
         kind=check.kind,
-        needed=is_needed(check.severity, strict=strict),
+        needed=decides_verdict(check.severity, strict=strict),
         verdict=check.verdict,
         required=required,
         observed=observed,

@@ -16,19 +16,18 @@ from ipchain.answers.model import Answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.split import Split
 from ipchain.names import Micros
-from ipchain.report.data.moments import MOST_SCENES as MOST_SCENES  # noqa: PLC0414 - moved
 from ipchain.report.data.moments import Moment, SceneKind, list_moments, select_moments
 from ipchain.report.data.story import Story
-from ipchain.report.data.subjects import Asking, Subjects
-from ipchain.report.data.tracks import AT_ONCE, Lines, Subject, Track, Tracks, When, change_at
+from ipchain.report.data.subjects import Asking, SubjectChooser
+from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US, Lines, Subject, Track, TrackBuilder, When, find_change_at
 from ipchain.report.timeline.conditions import Pair, list_links
-from ipchain.scenario.completing.questions import questions_of
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.questions import Question
 from ipchain.trace import BlockCommitted
 
-ALL_LINES: Final = 5
+MAX_FULL_MESH_OFFICES: Final = 5
 """The map draws every link within a ledger of up to this many offices, and a larger ledger as a star."""
 
 
@@ -76,14 +75,14 @@ class Picture(Struct, frozen=True, kw_only=True):
 def gather_picture(run: RunFacts, story: Story, answer: Answer | None, question_index: int = 0) -> Picture:
     """Build the picture for one of the questions under the scenario's `ask` key."""
     scenario = run.scenario
-    question = questions_of(scenario)[question_index]
+    question = list_questions(scenario)[question_index]
     if question.as_of is not None and question.as_of > run.day:
         run = run.as_of(question.as_of)
 
-    tracks = Tracks(run)
-    ledgers = [Tracks(part) for part in run.parts.values()] or [tracks]
+    tracks = TrackBuilder(run)
+    ledgers = [TrackBuilder(part) for part in run.parts.values()] or [tracks]
     split = _find_split(ledgers, answer)
-    chooser = Subjects(tracks, ledgers, question, split)
+    chooser = SubjectChooser(tracks, ledgers, question, split)
     subject, asking = chooser.choose()
 
     question_steps = {step.id for step in chooser.steps}
@@ -117,7 +116,7 @@ def gather_picture(run: RunFacts, story: Story, answer: Answer | None, question_
     )
 
 
-def _find_split(ledgers: Sequence[Tracks], answer: Answer | None) -> Split | None:
+def _find_split(ledgers: Sequence[TrackBuilder], answer: Answer | None) -> Split | None:
     """Find the first fork between honest offices that lasts to the end of the run, if the answer reports a split."""
     if answer is None or answer.register != "split":
         return None
@@ -146,7 +145,7 @@ def _list_map_links(scenario: Scenario) -> tuple[Pair, ...] | None:
 
     links = {_find_link_ends(scenario, link.between) for link in scenario.links}
     for ledger in scenario.ledgers:
-        is_small = len(ledger.offices) <= ALL_LINES
+        is_small = len(ledger.offices) <= MAX_FULL_MESH_OFFICES
         for pair in combinations(sorted(ledger.offices), 2):
             if is_small or ledger.offices[0] in pair:
                 links.add(pair)
@@ -187,10 +186,10 @@ class _EntryCounts:
         self._totals_by_height = list(accumulate(block_sizes.get(height, 0) for height in heights))
 
     def count_missing(self, at_us: Micros) -> dict[str, int]:
-        """Count the missing entries of each office that lacks one older than `AT_ONCE`."""
+        """Count the missing entries of each office that lacks one older than `MAX_PROMPT_DELAY_US`."""
         counts = {office: self._count_committed(office, at_us) for office in self._commits}
         highest_count = max(counts.values())
-        earlier_count = max(self._count_committed(office, at_us - AT_ONCE) for office in counts)
+        earlier_count = max(self._count_committed(office, at_us - MAX_PROMPT_DELAY_US) for office in counts)
         expected_count = min(earlier_count, highest_count)
         return {office: highest_count - count for office, count in counts.items() if count < expected_count}
 
@@ -241,7 +240,7 @@ def _count_waiting_steps(story: Story, at_us: Micros) -> dict[str, int]:
     for step in story.steps:
         if not step.office or step.due_us is None or step.due_us > at_us:
             continue
-        if step.decided_us is None or step.decided_us > max(at_us, step.due_us + AT_ONCE):
+        if step.decided_us is None or step.decided_us > max(at_us, step.due_us + MAX_PROMPT_DELAY_US):
             counts[step.office] += 1
     return dict(counts)
 
@@ -280,9 +279,9 @@ def _choose_opening_scene(
 
 def _score_disruption(scene: Scene, subject: Subject, conditions: dict[str, Track]) -> int:
     """Score a scene by its faulty offices, disagreement on the owner, waiting steps and lagging offices."""
-    current_conditions = (change_at(track, scene.when) for track in conditions.values())
+    current_conditions = (find_change_at(track, scene.when) for track in conditions.values())
     has_faulty_office = any(condition is not None and condition.code for condition in current_conditions)
-    current_states = (change_at(track, scene.when) for track in subject.tracks.values())
+    current_states = (find_change_at(track, scene.when) for track in subject.tracks.values())
     distinct_owners = {state.owners for state in current_states if state is not None and state.owners}
 
     score = 0

@@ -13,15 +13,20 @@ from msgspec import Meta, Struct
 from ipchain.consensus.hub.core import hub_of
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.coalitions import minimal_blocking, minimal_winning
-from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, electorates_over_turns
+from ipchain.governance.coalitions import count_minimal_blocking, count_minimal_winning
+from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.game import Game, blocking_game, game_of
-from ipchain.governance.power import fewest_to_decide, mean_shapley_shubik, power_of, voice_gap
+from ipchain.governance.game import Game, build_blocking_game, build_voting_game
+from ipchain.governance.power import compute_power, compute_vote_power_gap, fewest_to_decide, mean_shapley_shubik
 from ipchain.identity.roster import Member, Membership
-from ipchain.metrics.concentration import Held, blocks_proposed, held, time_led_us
-from ipchain.metrics.weak_points import fewest_by_protocol, lines_of, weak_points
+from ipchain.metrics.concentration import (
+    ShareConcentration,
+    count_blocks_proposed,
+    measure_share_concentration,
+    sum_time_led_us,
+)
+from ipchain.metrics.weak_points import compute_minimum_counts, find_weak_points, list_two_way_links
 from ipchain.names import OfficeId
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.trace import BlockCommitted
@@ -154,20 +159,20 @@ def gather_power(run: RunFacts) -> PowerShown:
     constitution = scenario.governance.constitution
     bodies = tuple(_list_bodies(constitution))
     members = scenario.consensus.members
-    thresholds = fewest_by_protocol(scenario.consensus.model, scenario.powers)
+    thresholds = compute_minimum_counts(scenario.consensus.model, scenario.powers)
 
     vote_counts = [(member.office, member.votes[0]) for turn in bodies[0].turns[:1] for member in turn.members]
-    block_concentration = held(blocks_proposed(members, run.trace.only(BlockCommitted)))
+    block_concentration = measure_share_concentration(count_blocks_proposed(members, run.trace.only(BlockCommitted)))
     concentrations = {
-        "votes": held(vote_counts),
+        "votes": measure_share_concentration(vote_counts),
         "blocks": block_concentration,
-        "leading": held(time_led_us(members, run.leadership, run.end_us)),
+        "leading": measure_share_concentration(sum_time_led_us(members, run.leadership, run.end_us)),
     }
     hub = _find_hub(scenario.consensus)
-    weaknesses = weak_points(members, lines_of(members, scenario.network), thresholds.quorum, hub)
+    weaknesses = find_weak_points(members, list_two_way_links(members, scenario.network), thresholds.quorum, hub)
 
-    electorates = {electorate for kind in KINDS for electorate in electorates_over_turns(constitution, kind)}
-    games = [blocking_game(electorate) for electorate in electorates]
+    electorates = {electorate for kind in KINDS for electorate in list_electorates_by_turn(constitution, kind)}
+    games = [build_blocking_game(electorate) for electorate in electorates]
     smallest_winning_size = None
     with suppress(GameTooLarge):
         smallest_winning_size = min(map(fewest_to_decide, electorates))
@@ -189,7 +194,7 @@ def gather_power(run: RunFacts) -> PowerShown:
             if concentration is not None
         ),
         weak=WeakSpots(
-            lines=len(lines_of(members, scenario.network)),
+            lines=len(list_two_way_links(members, scenario.network)),
             articulation=weaknesses.articulation,
             bridges=weaknesses.bridges,
             alone=weaknesses.alone,
@@ -211,13 +216,13 @@ def _list_bodies(constitution: Constitution) -> Iterator[Body]:
     """Yield one body for each group of decision kinds that have the same electorates, in the order of `KINDS`."""
     kinds_by_electorates: dict[tuple[Electorate, ...], list[DecisionKind]] = {}
     for kind in KINDS:
-        kinds_by_electorates.setdefault(electorates_over_turns(constitution, kind), []).append(kind)
+        kinds_by_electorates.setdefault(list_electorates_by_turn(constitution, kind), []).append(kind)
 
     for electorates, kinds in kinds_by_electorates.items():
         turns = _analyse_turns(electorates)
         mean_power: tuple[tuple[str, Ratio], ...] = ()
         if len(electorates) > 1 and turns:
-            powers = tuple(power_of(game_of(electorate)) for electorate in electorates)
+            powers = tuple(compute_power(build_voting_game(electorate)) for electorate in electorates)
             mean_power = tuple((office, _build_ratio(share)) for office, share in mean_shapley_shubik(powers))
         yield Body(
             decisions=tuple(kinds),
@@ -235,8 +240,8 @@ def _analyse_turns(electorates: tuple[Electorate, ...]) -> tuple[Turn, ...]:
 
 
 def _analyse_turn(electorate: Electorate) -> Turn:
-    game = game_of(electorate)
-    power = power_of(game)
+    game = build_voting_game(electorate)
+    power = compute_power(game)
     chambers = [dict(chamber.weights) for chamber in electorate.chambers]
     all_votes: dict[OfficeId, int] = {}
     for office in electorate.members:
@@ -261,9 +266,9 @@ def _analyse_turn(electorate: Electorate) -> Turn:
         dictator=power.dictator or "",
         fewest_to_decide=power.fewest_to_decide,
         fewest_to_block=power.fewest_to_block,
-        minimal_winning=_count_coalitions_by_size(minimal_winning, game),
-        minimal_blocking=_count_coalitions_by_size(minimal_blocking, game),
-        voice_gap=_build_ratio(voice_gap(power, tuple(all_votes.items()))),
+        minimal_winning=_count_coalitions_by_size(count_minimal_winning, game),
+        minimal_blocking=_count_coalitions_by_size(count_minimal_blocking, game),
+        voice_gap=_build_ratio(compute_vote_power_gap(power, tuple(all_votes.items()))),
     )
 
 
@@ -281,7 +286,7 @@ def _build_ratio(value: Fraction) -> Ratio:
     return Ratio(float(value), exact if len(exact) <= _MAX_FRACTION_LENGTH else "")
 
 
-def _convert_concentration(quantity: str, concentration: Held) -> Shared:
+def _convert_concentration(quantity: str, concentration: ShareConcentration) -> Shared:
     return Shared(
         what=quantity,
         amounts=concentration.amounts,

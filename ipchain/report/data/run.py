@@ -27,14 +27,14 @@ from ipchain.report.data.must_hold import MustHold, gather_must_hold
 from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.power import PowerShown, gather_power
 from ipchain.report.data.rights import Rights, gather_rights
-from ipchain.report.data.scorecard import Indicator, Seen, gather_scorecard
+from ipchain.report.data.scorecard import Indicator, ScorecardInputs, gather_scorecard
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.throughput import Throughput, gather_throughput
-from ipchain.report.provenance import reproduce_run
-from ipchain.report.summary import Summary, made_from, summarise
+from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.summary import Summary, collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.sentences.catalogue import Language, or_english
+from ipchain.sentences.catalogue import Language, language_or_english
 
 
 class Reproduce(Struct, frozen=True, kw_only=True):
@@ -52,7 +52,7 @@ def gather_reproduce(result: Result, summary: Summary) -> Reproduce:
     file = PurePath(result.scenario.path).name
     origin = summary.made_from
     return Reproduce(
-        command=reproduce_run(summary, file),
+        command=format_command_for_summary(summary, file),
         file=file,
         scenario_sha256=origin.scenario_sha256,
         resolved_sha256=origin.resolved_sha256,
@@ -105,16 +105,20 @@ def collect_run_data(
     `language` is the page's language. The default is the scenario's, or English if that has no language file.
     """
     run = run or RunFacts(result)
-    summary = summary or summarise(result, made_from(result, dump_resolved_yaml(result.scenario).encode()), None, run)
+    summary = summary or summarise(
+        result, collect_run_inputs(result, dump_resolved_yaml(result.scenario).encode()), None, run
+    )
     story = gather_story(run, summary)
     governance = gather_governance(run)
     power = gather_power(run)
     interop = gather_interop(result)
-    scorecard_inputs = Seen(run, power, governance, interop.round_trip, interop.well_formed, interop.deadline)
+    scorecard_inputs = ScorecardInputs(
+        run, power, governance, interop.round_trip, interop.well_formed, interop.deadline
+    )
     return RunData(
         schema=FORMAT,
         note=summary.note,
-        language=language or or_english(result.scenario.language),
+        language=language or language_or_english(result.scenario.language),
         head=gather_head(run, summary),
         answer=summary.answer,
         picture=gather_picture(run, story, summary.answer),

@@ -29,13 +29,13 @@ from ipchain.scenario.sections.expectations import Always, Outcome
 from ipchain.trace import CertificateChecked, CertificateIssued, EntryExecuted
 
 Stream = Literal["regulation", "governance", "technical-standards", "use-cases"]
-Word = Literal["met", "partly", "not-met", "not-measured"]
-Kind = Literal["of", "count", "share", "length", "verdict"]
+Rating = Literal["met", "partly", "not-met", "not-measured"]
+ValueKind = Literal["of", "count", "share", "length", "verdict"]
 
-IN_TIME_US: Final = 10 * SECOND
+LATENCY_TARGET_US: Final = 10 * SECOND
 """The latency target for a request. The metric `availability` uses the same bound."""
 
-DONE: Final = frozenset(
+SUCCESSFUL_OUTCOMES: Final = frozenset(
     {"final", "accepted", "issued", "valid", "answered", "jumped", "restarted", "upgraded", "adopted", "rejected"}
 )
 """The outcomes that count as success. A motion succeeds here if it is adopted or rejected."""
@@ -48,7 +48,7 @@ class Value(Struct, frozen=True):
     `first` microseconds. `verdict`: a guarantee that was checked `first` times.
     """
 
-    kind: Kind
+    kind: ValueKind
     first: int
     second: int = 1
 
@@ -61,13 +61,13 @@ class Indicator(Struct, frozen=True, kw_only=True):
 
     id: str
     stream: Stream
-    word: Word
+    word: Rating
     value: Value | None
     evidence: str
     of: str = ""
 
 
-class Seen(Struct, frozen=True):
+class ScorecardInputs(Struct, frozen=True):
     """The inputs of the indicators: the run, and the data of other sections of its page."""
 
     run: RunFacts
@@ -104,11 +104,11 @@ class Seen(Struct, frozen=True):
         return next(measurement for measurement in self.run.result.measurements if measurement.name == name)
 
 
-_Result = tuple[Word, Value | None]
+_Result = tuple[Rating, Value | None]
 _NOT_MEASURED: Final[_Result] = ("not-measured", None)
 
 
-def gather_scorecard(inputs: Seen) -> tuple[Indicator, ...]:
+def gather_scorecard(inputs: ScorecardInputs) -> tuple[Indicator, ...]:
     """Rate every indicator, in the order of the page. The flows open the workstream of use cases."""
     indicators: list[Indicator] = []
     for stream, rows in _INDICATORS.items():
@@ -120,7 +120,7 @@ def gather_scorecard(inputs: Seen) -> tuple[Indicator, ...]:
     return tuple(indicators)
 
 
-def _choose_rating(*, is_met: bool, is_partly_met: bool = False) -> Word:
+def _choose_rating(*, is_met: bool, is_partly_met: bool = False) -> Rating:
     if is_met:
         return "met"
     return "partly" if is_partly_met else "not-met"
@@ -148,13 +148,13 @@ def _rate_guarantee(verdict: Verdict | None) -> _Result:
 # ---- regulation ----------------------------------------------------------------------------------
 
 
-def _rate_legal_basis(inputs: Seen) -> _Result:
+def _rate_legal_basis(inputs: ScorecardInputs) -> _Result:
     """Rate the share of steps that state their basis under `why`."""
     steps = inputs.run.scenario.steps
     return _rate_successes(sum(bool(step.why) for step in steps), len(steps))
 
 
-def _rate_refusal_reasons(inputs: Seen) -> _Result:
+def _rate_refusal_reasons(inputs: ScorecardInputs) -> _Result:
     """Rate the share of expected refusals that were given for the expected reason."""
     expectation_ids = {
         expectation.id
@@ -167,17 +167,17 @@ def _rate_refusal_reasons(inputs: Seen) -> _Result:
     return _rate_successes(sum(finding is Finding.HOLDS for finding in tested_findings), len(tested_findings))
 
 
-def _rate_one_owner(inputs: Seen) -> _Result:
+def _rate_one_owner(inputs: ScorecardInputs) -> _Result:
     return _rate_guarantee(inputs.find_guarantee("one-owner"))
 
 
-def _rate_time_limits(inputs: Seen) -> _Result:
+def _rate_time_limits(inputs: ScorecardInputs) -> _Result:
     if inputs.deadlines is None:
         return _NOT_MEASURED
     return _rate_successes(*inputs.deadlines)
 
 
-def _rate_personal_data(inputs: Seen) -> _Result:
+def _rate_personal_data(inputs: ScorecardInputs) -> _Result:
     """Count the entries that carry a party's name in clear text, and not only its identifier."""
     scenario = inputs.run.scenario
     names = [party.name.encode() for party in scenario.parties if party.name and party.name != party.id]
@@ -192,7 +192,7 @@ def _rate_personal_data(inputs: Seen) -> _Result:
     return _rate_violations(exposing_entries)
 
 
-def _rate_corrections(inputs: Seen) -> _Result:
+def _rate_corrections(inputs: ScorecardInputs) -> _Result:
     """Rate whether corrected entries stay on record. The ledger is append-only, so they do if `nothing-lost` holds."""
     corrections = sum(entry.verb == "correct" and entry.outcome == "final" for entry in inputs.entries)
     verdict = inputs.find_guarantee("nothing-lost")
@@ -204,13 +204,13 @@ def _rate_corrections(inputs: Seen) -> _Result:
 # ---- governance ----------------------------------------------------------------------------------
 
 
-def _rate_veto_players(inputs: Seen) -> _Result:
+def _rate_veto_players(inputs: ScorecardInputs) -> _Result:
     if not inputs.power.knows_blockers:
         return _NOT_MEASURED
     return _rate_violations(len(inputs.power.blockers))
 
 
-def _rate_largest_power(inputs: Seen) -> _Result:
+def _rate_largest_power(inputs: ScorecardInputs) -> _Result:
     """Rate the largest Shapley-Shubik index of any office. Not measured if a body is too large to analyse."""
     bodies = inputs.power.bodies
     if not all(body.turns for body in bodies):
@@ -220,14 +220,14 @@ def _rate_largest_power(inputs: Seen) -> _Result:
     return rating, Value("share", round(largest * 10_000), 10_000)
 
 
-def _rate_fewest_to_block(inputs: Seen) -> _Result:
+def _rate_fewest_to_block(inputs: ScorecardInputs) -> _Result:
     thresholds = inputs.power.enough
     if thresholds.block is None:
         return _NOT_MEASURED
     return _choose_rating(is_met=thresholds.block > 1), Value("of", thresholds.block, thresholds.voters)
 
 
-def _rate_fewest_to_decide(inputs: Seen) -> _Result:
+def _rate_fewest_to_decide(inputs: ScorecardInputs) -> _Result:
     thresholds = inputs.power.enough
     if thresholds.decide is None:
         return _NOT_MEASURED
@@ -236,7 +236,7 @@ def _rate_fewest_to_decide(inputs: Seen) -> _Result:
     return rating, Value("of", thresholds.decide, thresholds.voters)
 
 
-def _rate_decision_time(inputs: Seen) -> _Result:
+def _rate_decision_time(inputs: ScorecardInputs) -> _Result:
     """Rate the share of motions that were decided before their voting period ended, and give the decision time."""
     motions = inputs.governance.motions
     decision_time_us = inputs.find_metric("decision_time").value
@@ -246,7 +246,7 @@ def _rate_decision_time(inputs: Seen) -> _Result:
     return rating, Value("length", int(decision_time_us))
 
 
-def _rate_participation(inputs: Seen) -> _Result:
+def _rate_participation(inputs: ScorecardInputs) -> _Result:
     share = inputs.find_metric("participation").value
     if share is None:
         return _NOT_MEASURED
@@ -254,13 +254,13 @@ def _rate_participation(inputs: Seen) -> _Result:
     return rating, Value("share", share.numerator, share.denominator)
 
 
-def _rate_rule_changes(inputs: Seen) -> _Result:
+def _rate_rule_changes(inputs: ScorecardInputs) -> _Result:
     """Rate the share of adopted motions that were enacted."""
     adopted_motions = [motion for motion in inputs.governance.motions if motion.outcome == "adopted"]
     return _rate_successes(sum(motion.enacted for motion in adopted_motions), len(adopted_motions))
 
 
-def _rate_single_points(inputs: Seen) -> _Result:
+def _rate_single_points(inputs: ScorecardInputs) -> _Result:
     """Count the offices whose loss halts the ledger, or that can decide alone."""
     dictators = {turn.dictator for body in inputs.power.bodies for turn in body.turns if turn.dictator}
     return _rate_violations(len(set(inputs.power.weak.alone) | dictators))
@@ -269,19 +269,19 @@ def _rate_single_points(inputs: Seen) -> _Result:
 # ---- technical standards -------------------------------------------------------------------------
 
 
-def _rate_schema_validity(inputs: Seen) -> _Result:
+def _rate_schema_validity(inputs: ScorecardInputs) -> _Result:
     if inputs.well_formed is None:
         return _NOT_MEASURED
     return _rate_successes(*inputs.well_formed)
 
 
-def _rate_office_codes(inputs: Seen) -> _Result:
+def _rate_office_codes(inputs: ScorecardInputs) -> _Result:
     """Rate the share of office codes that follow WIPO ST.3 or are reserved for invented offices."""
     codes = [office.code for office in inputs.run.scenario.offices]
     return _rate_successes(sum(is_office_code(code) for code in codes), len(codes))
 
 
-def _rate_foreign_verification(inputs: Seen) -> _Result:
+def _rate_foreign_verification(inputs: ScorecardInputs) -> _Result:
     """Rate the share of valid certificates among those that an office other than the issuer verified."""
     run = inputs.run
     issuers = {event.step: event.office for _, event in run.events(CertificateIssued)}
@@ -294,11 +294,11 @@ def _rate_foreign_verification(inputs: Seen) -> _Result:
     return _rate_successes(sum(results), len(results))
 
 
-def _rate_agreement_after_faults(inputs: Seen) -> _Result:
+def _rate_agreement_after_faults(inputs: ScorecardInputs) -> _Result:
     return _rate_guarantee(inputs.find_guarantee("registers-agree-after-faults"))
 
 
-def _rate_mixed_versions(_inputs: Seen) -> _Result:
+def _rate_mixed_versions(_inputs: ScorecardInputs) -> _Result:
     """Report this as not measured, because all offices of a simulated run have the same version."""
     return _NOT_MEASURED
 
@@ -306,7 +306,7 @@ def _rate_mixed_versions(_inputs: Seen) -> _Result:
 # ---- use cases -----------------------------------------------------------------------------------
 
 
-def _rate_flows(inputs: Seen) -> Iterator[Indicator]:
+def _rate_flows(inputs: ScorecardInputs) -> Iterator[Indicator]:
     """Rate, for each verb, the share of steps that succeeded or had the outcome that the scenario expects."""
     expected_outcomes = {
         (expectation.check.step, expectation.check.outcome)
@@ -316,7 +316,7 @@ def _rate_flows(inputs: Seen) -> Iterator[Indicator]:
     results_by_verb: dict[str, list[bool]] = {}
     for step in inputs.run.scenario.steps:
         outcome = inputs.run.outcome(step.id)
-        is_success = outcome in DONE or (step.id, outcome) in expected_outcomes
+        is_success = outcome in SUCCESSFUL_OUTCOMES or (step.id, outcome) in expected_outcomes
         results_by_verb.setdefault(step.verb, []).append(is_success)
 
     for verb, results in results_by_verb.items():
@@ -324,18 +324,18 @@ def _rate_flows(inputs: Seen) -> Iterator[Indicator]:
         yield Indicator(id="flows", stream="use-cases", word=rating, value=value, evidence="story", of=verb)
 
 
-def _rate_time_to_final(inputs: Seen) -> _Result:
+def _rate_time_to_final(inputs: ScorecardInputs) -> _Result:
     stats = inputs.find_metric("time_to_final").stats
     if "p95" not in stats:
         return _NOT_MEASURED
     value = Value("length", int(stats["p95"]))
-    if stats["p95"] <= IN_TIME_US:
+    if stats["p95"] <= LATENCY_TARGET_US:
         return "met", value
-    rating: Word = "partly" if stats["median"] <= IN_TIME_US else "not-met"
+    rating: Rating = "partly" if stats["median"] <= LATENCY_TARGET_US else "not-met"
     return rating, value
 
 
-def _rate_availability_during_faults(inputs: Seen) -> _Result:
+def _rate_availability_during_faults(inputs: ScorecardInputs) -> _Result:
     share = inputs.find_metric("availability").detail.get("during faults")
     if share is None:
         return _NOT_MEASURED
@@ -343,13 +343,13 @@ def _rate_availability_during_faults(inputs: Seen) -> _Result:
     return rating, Value("share", share.numerator, share.denominator)
 
 
-def _rate_round_trip(inputs: Seen) -> _Result:
+def _rate_round_trip(inputs: ScorecardInputs) -> _Result:
     if inputs.round_trip is None:
         return _NOT_MEASURED
     return _rate_successes(*inputs.round_trip, partly_above=Fraction(1, 2))
 
 
-_INDICATORS: Final[dict[Stream, tuple[tuple[str, str, Callable[[Seen], _Result]], ...]]] = {
+_INDICATORS: Final[dict[Stream, tuple[tuple[str, str, Callable[[ScorecardInputs], _Result]], ...]]] = {
     "regulation": (
         ("legal-basis", "story", _rate_legal_basis),
         ("right-reasons", "must-hold", _rate_refusal_reasons),

@@ -22,12 +22,12 @@ class Band(Struct, frozen=True):
     until_us: Micros | None
 
 
-def bands_of(run: RunFacts) -> tuple[Band, ...]:
+def list_fault_bands(run: RunFacts) -> tuple[Band, ...]:
     """List the periods of the run's faults, in the order in which they began."""
     return tuple(Band(span.fault.id, span.fault.kind, span.from_us, span.ended_us) for span in run.faults)
 
 
-def windows_during(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
+def list_windows_during_faults(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
     """List the disjoint windows from `since_us` on in which at least one fault is active, in order.
 
     They are the windows that `ipchain.metrics.table` calls "during faults".
@@ -45,9 +45,9 @@ def windows_during(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> t
     return tuple((max(start, since_us), stop) for start, stop in windows if stop > since_us)
 
 
-def windows_outside(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
+def list_windows_outside_faults(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
     """List the windows from `since_us` on in which no fault is active, including the run's last moment."""
-    fault_edges = [edge for window in windows_during(bands, since_us, end_us) for edge in window]
+    fault_edges = [edge for window in list_windows_during_faults(bands, since_us, end_us) for edge in window]
     edges = [since_us, *fault_edges, end_us + 1]
     return tuple((start, stop) for start, stop in zip(edges[::2], edges[1::2], strict=True) if start < stop)
 
@@ -71,13 +71,13 @@ class Series(Struct, frozen=True):
 Point = tuple[Micros, int]
 
 
-def thinned(points: Sequence[Point], slots: int, end_us: Micros) -> Series:
+def downsample(points: Sequence[Point], slots: int, end_us: Micros) -> Series:
     """Downsample the points: divide the run into `slots` equal parts, and keep the first peak and last point of each.
 
     The very first point is kept too. `points` must be in time order, with none after `end_us`.
     """
     if len(points) <= slots:
-        return series(points, len(points))
+        return build_series(points, len(points))
 
     sampled: list[Point] = [points[0]]
     for _, group in groupby(points, key=lambda point: point[0] * slots // (end_us + 1)):
@@ -90,17 +90,17 @@ def thinned(points: Sequence[Point], slots: int, end_us: Micros) -> Series:
     has_first_point_twice = sampled[1:2] == [points[0]]
     if has_first_point_twice:
         sampled.pop(0)
-    return series(sampled, len(points))
+    return build_series(sampled, len(points))
 
 
-def series(points: Sequence[Point], original_count: int) -> Series:
+def build_series(points: Sequence[Point], original_count: int) -> Series:
     """Store the points as columns. `original_count` is their number before downsampling."""
     times = tuple(at_us for at_us, _ in points)
     values = tuple(value for _, value in points)
     return Series(times, values, original_count)
 
 
-def spread_out(count: int, max_count: int) -> tuple[int, ...]:
+def sample_indices(count: int, max_count: int) -> tuple[int, ...]:
     """Pick at most `max_count` evenly spaced indices from `range(count)`, including the first and the last."""
     if count <= max_count:
         return tuple(range(count))

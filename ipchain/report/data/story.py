@@ -6,16 +6,16 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.rewrites import certified_against
+from ipchain.answers.rewrites import find_missing_certified_block
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.summary import Summary
-from ipchain.rights.certificates import OUTDATED
+from ipchain.rights.certificates import OUTDATED_REASONS
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.load_shape import load_of
+from ipchain.scenario.sections.load_shape import parse_load_id
 from ipchain.scenario.sections.steps import Disclose, Prove, Verify
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.reasons import OF_REQUESTS, of_step
+from ipchain.sentences.reasons import REQUEST_REASONS, find_step_reason
 from ipchain.sentences.sentence import Section
 from ipchain.trace import FaultHit, Requested
 
@@ -87,23 +87,23 @@ def gather_story(run: RunFacts, summary: Summary) -> Story:
     step_requests = sum(step.due_us is not None for step in steps)
     return Story(
         steps=steps,
-        faults=tuple(_faults(run, summary)),
+        faults=tuple(_list_faults(run, summary)),
         keys=tuple(_list_key_ends(run)),
         background=loads,
         requests=load_requests + step_requests,
     )
 
 
-def reason_said(code: str, verb: str = "") -> LocalizedText | None:
+def localize_reason(code: str, verb: str = "") -> LocalizedText | None:
     """Explain the code of a refusal in every language. None if the code is empty or unknown."""
-    sentence = of_step(code, verb)
+    sentence = find_step_reason(code, verb)
     if not sentence:
-        sentence = OF_REQUESTS[code] if code in OUTDATED else None
+        sentence = REQUEST_REASONS[code] if code in OUTDATED_REASONS else None
     return None if sentence is None else sentence.stored()
 
 
 def _list_steps(run: RunFacts) -> Iterator[StepShown]:
-    right_by_step = rights_of_steps(run.scenario)
+    right_by_step = map_steps_to_rights(run.scenario)
     for step in run.scenario.steps:
         result = run.results[step.id]
         yield StepShown(
@@ -115,14 +115,14 @@ def _list_steps(run: RunFacts) -> Iterator[StepShown]:
             right=right_by_step[step.id],
             due_us=result.due_us,
             decided_us=result.decided_us,
-            outcome="evidence" if certified_against(run, step) else result.outcome,
+            outcome="evidence" if find_missing_certified_block(run, step) else result.outcome,
             reason=result.reason,
-            reason_said=reason_said(result.reason, step.verb),
+            reason_said=localize_reason(result.reason, step.verb),
             by_office=result.by_office,
         )
 
 
-def rights_of_steps(scenario: Scenario) -> dict[str, str]:
+def map_steps_to_rights(scenario: Scenario) -> dict[str, str]:
     """Map each step's id to its right. A verification, disclosure or proof takes the right of the step it refers to."""
     right_by_step = {step.id: step.right for step in scenario.steps}
     for step in scenario.steps:
@@ -133,7 +133,7 @@ def rights_of_steps(scenario: Scenario) -> dict[str, str]:
     return right_by_step
 
 
-def _faults(run: RunFacts, summary: Summary) -> Iterator[FaultShown]:
+def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultShown]:
     hit_counts = {event.fault: event.times for _, event in run.events(FaultHit)}
     for fault, occurrence in zip(run.scenario.faults, summary.faults, strict=True):
         yield FaultShown(
@@ -159,7 +159,7 @@ def _list_background_loads(run: RunFacts) -> Iterator[Background]:
     for _, event in run.events(Requested):
         if event.step:
             continue
-        load_id = load_of(event.request)
+        load_id = parse_load_id(event.request)
         if load_id in verb_counts_by_load:
             verb_counts_by_load[load_id][event.verb] += 1
 

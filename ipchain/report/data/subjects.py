@@ -12,15 +12,15 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.answers.effects import standing
+from ipchain.answers.effects import classify_effect
 from ipchain.answers.replies import reply_to
 from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.split import Split
 from ipchain.names import OfficeId
-from ipchain.report.data.story import rights_of_steps
-from ipchain.report.data.title_places import title_places
-from ipchain.report.data.tracks import Subject, Tracks, When
+from ipchain.report.data.story import map_steps_to_rights
+from ipchain.report.data.title_places import list_title_locations
+from ipchain.report.data.tracks import Subject, TrackBuilder, When
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Recognise, Step, Vote
@@ -32,7 +32,7 @@ from ipchain.trace import EffectShown, KeyChanged
 Style = Literal["on", "past", "wait", "doubt", "off", "stop"]
 _StripChange = tuple[When, Style, LocalizedText]
 
-WHY_NOT: Final = {
+NO_EFFECT_SENTENCES: Final = {
     "not-made-without-entry": "no-without-entry",
     "not-against-others-without-entry": "no-without-entry",
     "international-entry-ignored-by-law": "no-by-law",
@@ -75,17 +75,19 @@ class Asking(Struct, frozen=True, kw_only=True):
     strips: tuple[Strip, ...] = ()
 
 
-def short_day(day: date, first_day: date) -> Sentence:
+def format_short_day(day: date, first_day: date) -> Sentence:
     """Format a date. Omit the year if it is that of `first_day`, on which the run began."""
     if day.year == first_day.year:
         return say("day", day=day.day, month=day.month)
     return say("day-of-year", day=day.day, month=day.month, year=str(day.year))
 
 
-class Subjects:
+class SubjectChooser:
     """Chooses the subject and the answers for one question. `tracks` covers the run, and `ledgers` each ledger."""
 
-    def __init__(self, tracks: Tracks, ledgers: Sequence[Tracks], question: Question, split: Split | None) -> None:
+    def __init__(
+        self, tracks: TrackBuilder, ledgers: Sequence[TrackBuilder], question: Question, split: Split | None
+    ) -> None:
         self._tracks = tracks
         self._ledgers = ledgers
         self._question = question
@@ -102,7 +104,7 @@ class Subjects:
     def _list_rights_in_question(self) -> list[str]:
         """List the right of the question or of its steps, then the filings that share its priority."""
         run, question = self._run, self._question
-        right_by_step = rights_of_steps(run.scenario)
+        right_by_step = map_steps_to_rights(run.scenario)
         named_rights = [question.right, *(right_by_step[step.id] for step in self.steps)]
         rights = [right for right in named_rights if right]
 
@@ -193,7 +195,7 @@ class Subjects:
     def _format_day(self, day: date | str) -> Sentence:
         if isinstance(day, str):
             day = date.fromisoformat(day)
-        return short_day(day, self._tracks.start[0])
+        return format_short_day(day, self._tracks.start[0])
 
     def _ask(self, **changed_fields: str) -> dict[str, object]:
         """Answer the question with some of its fields changed. The result is empty if the answer is not known."""
@@ -271,12 +273,12 @@ class Subjects:
         """Say whether the step has legal effect at each office: since when, or why not."""
         answers = {}
         for effect in _list_effects(self._run_as_of, step):
-            if standing(effect) == "in-effect" and effect.since and self._tracks.is_calendar:
+            if classify_effect(effect) == "in-effect" and effect.since and self._tracks.is_calendar:
                 text = say("since", day=self._format_day(effect.since))
-            elif standing(effect) == "no-effect" and effect.reason in WHY_NOT:
-                text = say(WHY_NOT[effect.reason])
+            elif classify_effect(effect) == "no-effect" and effect.reason in NO_EFFECT_SENTENCES:
+                text = say(NO_EFFECT_SENTENCES[effect.reason])
             else:
-                text = say(f"binds-{standing(effect)}")
+                text = say(f"binds-{classify_effect(effect)}")
             answers[str(effect.office)] = OfficeAnswer(text.stored(), effect_is_unverified(effect))
 
         heading = say("ask-extend") if step.verb == "extend" else say("ask-binds")
@@ -286,7 +288,7 @@ class Subjects:
         """Yield a bar with the location of the title to the right in question, if it ever left its ledger."""
         if not self._run.parts:
             return
-        for right, locations in title_places(self._run):
+        for right, locations in list_title_locations(self._run):
             has_moved = len({(tone, ledgers) for _, tone, ledgers, _ in locations}) > 1
             if right not in self._rights[:1] or not has_moved:
                 continue
@@ -319,7 +321,7 @@ class Subjects:
     def _describe_motion(self, step: Step) -> tuple[Subject, Asking]:
         """Show the ballots and voting weights on the step's motion, or the leaders if the motion was never opened."""
         motion_id = step.act.proposal if isinstance(step.act, Vote) else step.id
-        ledger = next(ledger for ledger in self._ledgers if ledger.run is self._run.ledger_of(step))
+        ledger = next(ledger for ledger in self._ledgers if ledger.run is self._run.find_ledger(step))
         motion = ledger.run.motions.get(motion_id)
         if motion is None:
             return ledger.trace_leader(), Asking()
@@ -346,7 +348,7 @@ class Subjects:
         longest_waits: dict[OfficeId, tuple[int, bool]] = {}
         for ledger in self._ledgers:
             for request in ledger.run.requests.values():
-                wait = (ledger.run.waited(request), request.decided_us is None)
+                wait = (ledger.run.measure_wait(request), request.decided_us is None)
                 longest_waits[request.office] = max(longest_waits.get(request.office, (0, False)), wait)
 
         texts = {
@@ -358,7 +360,9 @@ class Subjects:
 
 def _list_effects(run: RunFacts, step: Step) -> list[EffectShown]:
     """List the effect of a step at each office, including that of the steps that recognise it on another ledger."""
-    recognitions = [later_step for later_step in run.steps_naming(step.id) if isinstance(later_step.act, Recognise)]
+    recognitions = [
+        later_step for later_step in run.list_steps_naming(step.id) if isinstance(later_step.act, Recognise)
+    ]
     effects = {effect.office: effect for source in (step, *recognitions) for effect in run.effects.get(source.id, ())}
     return list(effects.values())
 
@@ -373,7 +377,7 @@ def _merge_subjects(subjects: Sequence[Subject]) -> Subject:
     return replace(subjects[0], tracks=tracks)
 
 
-def _build_key_strips(ledger: Tracks) -> Iterator[Strip]:
+def _build_key_strips(ledger: TrackBuilder) -> Iterator[Strip]:
     """Yield a bar for each key that a fault affected, from the fault until the key was replaced."""
     run = ledger.run
     for span in run.faults:

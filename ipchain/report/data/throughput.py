@@ -15,14 +15,14 @@ from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.entries import count_inside
-from ipchain.metrics.metric import Window, length
+from ipchain.metrics.metric import Window, sum_window_lengths
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import SECOND, Micros
-from ipchain.report.data.series import Band, bands_of, windows_during, windows_outside
-from ipchain.scenario.sections.steps import ENTERS_NOTHING
+from ipchain.report.data.series import Band, list_fault_bands, list_windows_during_faults, list_windows_outside_faults
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import Requested
 
-SLOTS: Final = 120
+MAX_SLOTS: Final = 120
 _SLOT_LENGTHS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600)
 
 
@@ -62,19 +62,19 @@ def gather_throughput(run: RunFacts) -> Throughput:
     """Count the requests of the run, in total and per slot."""
     requests = run.timings
     end_us = run.end_us
-    submitted_times = [now for now, event in run.events(Requested) if event.verb not in ENTERS_NOTHING]
+    submitted_times = [now for now, event in run.events(Requested) if event.verb not in VERBS_WITHOUT_ENTRY]
     due_times = sorted(request.due for request in requests if request.due <= end_us)
     decisions = [(request.decided, request.outcome) for request in requests if request.decided is not None]
     final_times = sorted(at_us for at_us, outcome in decisions if outcome in TAKES_EFFECT)
     refused_times = sorted(at_us for at_us, outcome in decisions if outcome not in TAKES_EFFECT)
     decided_times = sorted(at_us for at_us, _ in decisions)
 
-    slot_us = slot_length(end_us)
+    slot_us = choose_slot_length(end_us)
     slot_starts = list(range(0, max(1, end_us), slot_us))
     slots = [(start, start + slot_us) for start in slot_starts[:-1]]
     slots.append((slot_starts[-1], end_us + 1))  # includes the run's last moment
 
-    bands = bands_of(run)
+    bands = list_fault_bands(run)
     warm_up_us = run.scenario.warm_up_us
     peak_at_us, peak_backlog = _find_peak_backlog(due_times, decided_times)
     return Throughput(
@@ -94,24 +94,24 @@ def gather_throughput(run: RunFacts) -> Throughput:
         most_waiting=peak_backlog,
         most_waiting_at_us=peak_at_us,
         waiting_at_end=len(due_times) - len(decided_times),
-        inside=_count_in_windows(final_times, windows_during(bands, warm_up_us, end_us)),
-        outside=_count_in_windows(final_times, windows_outside(bands, warm_up_us, end_us)),
+        inside=_count_in_windows(final_times, list_windows_during_faults(bands, warm_up_us, end_us)),
+        outside=_count_in_windows(final_times, list_windows_outside_faults(bands, warm_up_us, end_us)),
         bands=bands,
     )
 
 
-def slot_length(end_us: Micros) -> Micros:
+def choose_slot_length(end_us: Micros) -> Micros:
     """Choose the shortest listed length that gives at most 120 slots, or whole hours if none is long enough."""
     for seconds in _SLOT_LENGTHS_S:
-        if end_us <= SLOTS * seconds * SECOND:
+        if end_us <= MAX_SLOTS * seconds * SECOND:
             return seconds * SECOND
     hour = 3600 * SECOND
-    return hour * -(-end_us // (SLOTS * hour))  # rounded up
+    return hour * -(-end_us // (MAX_SLOTS * hour))  # rounded up
 
 
 def _count_in_windows(times: Sequence[Micros], windows: Sequence[Window]) -> tuple[int, Micros]:
     """Return how many of the times fall into the windows, and the total length of the windows."""
-    return sum(count_inside(times, windows)), length(windows)
+    return sum(count_inside(times, windows)), sum_window_lengths(windows)
 
 
 def _find_peak_backlog(due_times: Sequence[Micros], decided_times: Sequence[Micros]) -> tuple[Micros, int]:

@@ -5,17 +5,17 @@ from typing import Literal
 
 from msgspec import Struct, field
 
-from ipchain.checkers.entries import TAKES_EFFECT
+from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
-from ipchain.rights.acts import kind_of
+from ipchain.rights.acts import get_act_kind
 from ipchain.sentences.clauses import answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EntryExecuted, OnLedger, PacketSent, PacketSettled, PacketTaken
 
 Tone = Literal["title", "on-its-way", "doubled"]
 
-Place = tuple[Micros, Tone, tuple[str, ...], Sentence]
+TitleLocation = tuple[Micros, Tone, tuple[str, ...], Sentence]
 """The start of a period, the style in which it is drawn, the ledgers that hold the title, and a description."""
 
 
@@ -45,7 +45,7 @@ class _Title(Struct):
             self.awaited.pop(ledger, None)
             self.ledgers.append(ledger)
 
-    def describe_location(self, at_us: Micros) -> Place:
+    def describe_location(self, at_us: Micros) -> TitleLocation:
         ledgers = tuple(self.ledgers)
         if len(ledgers) + len(self.packets) > 1:
             locations = (*map(make_literal_clause, ledgers), *(answer_clause("mark-on-its-way") for _ in self.packets))
@@ -57,13 +57,17 @@ class _Title(Struct):
         return at_us, "doubled", (), answer_clause("mark-lost")
 
 
-def title_places(run: RunFacts) -> Iterator[tuple[str, list[Place]]]:
+def list_title_locations(run: RunFacts) -> Iterator[tuple[str, list[TitleLocation]]]:
     """Yield each right with the history of its title. A filing, an assignment and each stage of a move add a period."""
     titles: dict[str, _Title] = {}
-    histories: dict[str, list[Place]] = {}
+    histories: dict[str, list[TitleLocation]] = {}
     for at_us, record in run.events(OnLedger):
         event = record.seen
-        if type(event) is EntryExecuted and kind_of(event.verb).moves_title and event.outcome in TAKES_EFFECT:
+        if (
+            type(event) is EntryExecuted
+            and get_act_kind(event.verb).moves_title
+            and event.outcome in EFFECTIVE_OUTCOMES
+        ):
             owners = join_with_and(run.names.party(party) for party, _, _ in event.owners)
             title = titles.setdefault(event.right, _Title(owners, [record.ledger]))
             title.owners = owners

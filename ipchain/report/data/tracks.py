@@ -14,9 +14,10 @@ from typing import Annotated, Final, Literal, NamedTuple
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.effects import standing
+from ipchain.answers.effects import classify_effect
 from ipchain.answers.rights import has_ended
-from ipchain.experiment.facts.run_facts import Executed, RunFacts
+from ipchain.experiment.facts.records import Executed
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.split import Split
 from ipchain.names import DAY, SECOND, Micros, OfficeId
 from ipchain.report.data.rights import Owners
@@ -28,7 +29,7 @@ When = tuple[date, Micros]
 
 SubjectKind = Literal["owner", "status", "effect", "ballot", "ledger", "leader"]
 
-AT_ONCE: Final[Micros] = 5 * SECOND
+MAX_PROMPT_DELAY_US: Final[Micros] = 5 * SECOND
 """A request that takes longer is shown as waiting, and an office that lacks an older entry as behind."""
 
 _MAX_REIGNS: Final = 40
@@ -82,13 +83,13 @@ class _Loss(NamedTuple):
     entries: set[str]
 
 
-def change_at(track: Track, when: When) -> Change | None:
+def find_change_at(track: Track, when: When) -> Change | None:
     """Find the change that is in force at this moment. None before the first change."""
     position = bisect_right(track, when, key=lambda change: change.when)
     return track[position - 1] if position else None
 
 
-class Tracks:
+class TrackBuilder:
     """Builds the tracks of a run on demand.
 
     If the run has several ledgers, the tracks of a right cover them all. The other tracks need an instance per ledger.
@@ -222,11 +223,11 @@ class Tracks:
     def _list_delayed_filings(self, right: str) -> Iterator[tuple[str, Change]]:
         """Yield each filing of the right that had to wait for the ledger and was not refused."""
         run = self.run
-        for step in run.steps_on(right):
+        for step in run.list_steps_on(right):
             if step.verb != "register":
                 continue
             request = run.requests.get(step.id)
-            if request and run.ruling(step.id) != "refused" and run.waited(request) > AT_ONCE:
+            if request and run.ruling(step.id) != "refused" and run.measure_wait(request) > MAX_PROMPT_DELAY_US:
                 yield step.office, Change((self.calendar.on(request.due_us), request.due_us), "filing-waits")
 
     def _list_state_changes(self, right: str) -> Iterator[tuple[str, Change]]:
@@ -250,7 +251,7 @@ class Tracks:
         recording_office = self.run.steps[step_id].office or effects[0].recorded_at
         last_changes: dict[str, Change] = {recording_office: Change(recordal, "recorded")}
         for effect in effects:
-            code = _EFFECT_CODES.get(standing(effect), f"{standing(effect)}-effect")
+            code = _EFFECT_CODES.get(classify_effect(effect), f"{classify_effect(effect)}-effect")
             last_changes[effect.office] = Change(self._find_start_of_effect(effect, recordal), code)
 
         for office, last_change in last_changes.items():
@@ -321,7 +322,7 @@ class Tracks:
             for reign in reigns:
                 yield reign.office, "leads", reign.since, reign.until
         for request in self.run.requests.values():
-            if self.run.waited(request) > AT_ONCE:
+            if self.run.measure_wait(request) > MAX_PROMPT_DELAY_US:
                 yield request.office, "waits", request.due_us, request.decided_us
 
     def list_link_faults(self) -> tuple[Lines, ...]:
@@ -347,13 +348,13 @@ class Tracks:
 def _add_owners(states: Track, owners: Track) -> Iterator[Change]:
     """Merge a track of states with a track of owners. An office that was behind shows the first owners it received."""
     for when in sorted({change.when for change in (*states, *owners)}):
-        state = change_at(states, when)
+        state = find_change_at(states, when)
         if state is None:
             continue
         if has_ended(state.code):
             yield Change(when, state.code)
             continue
-        ownership = change_at(owners, when) or next(iter(owners), state)
+        ownership = find_change_at(owners, when) or next(iter(owners), state)
         code = "contested" if ownership.code == "contested" else state.code
         yield Change(when, code, ownership.owners)
 

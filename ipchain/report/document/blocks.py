@@ -232,7 +232,7 @@ Content = Inline | Block | tuple["Content", ...] | None
 """Anything that can be rendered. The items of a tuple are joined without a space."""
 
 
-def badge(tone: str, label: Content) -> Span:
+def build_badge(tone: str, label: Content) -> Span:
     """Build a badge for a one-word result. Its style adds a symbol, so that colour is never the only cue."""
     return Span(label, f"badge tone-{tone}")
 

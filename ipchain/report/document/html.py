@@ -9,11 +9,11 @@ from markupsafe import Markup, escape
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.report.charts.grid import SIGNS, bar
-from ipchain.report.charts.svg import width_of
+from ipchain.report.charts.grid import VERDICT_SIGNS, draw_bar
+from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import Content, Details, Heading, Paragraph, Table
-from ipchain.sentences.catalogue import Language, template
+from ipchain.sentences.catalogue import Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.visible_text import escape_controls
 
@@ -100,7 +100,7 @@ class Html(Struct, frozen=True):
                 assert_never(node)
 
     def _say(self, key: str) -> str:
-        return template(self.language, *key.split("."))
+        return get_template(self.language, *key.split("."))
 
     def _highlight_unverified(self, text: str) -> str:
         """Render text in which parentheses that end in "unverified", and the titles of sources, are marked up."""
@@ -180,16 +180,18 @@ def _draw_grid_column(grid: blocks.Grid, column: int) -> Iterator[str]:
     """Render the cells of one column. Each text gets the width of the widest, so that the bars are aligned."""
     cells = [row.results[column] for row in grid.rows]
     scale_maximum = grid.longest(column)
-    widest_text = max((f"{SIGNS[cell.ok]}{cell.text}" for cell in cells if cell.bar), key=width_of, default="")
+    widest_text = max(
+        (f"{VERDICT_SIGNS[cell.ok]}{cell.text}" for cell in cells if cell.bar), key=estimate_text_width, default=""
+    )
 
     for cell in cells:
         html = _escape_text(cell.text)
         if cell.link:
             html = _build_element("a", html, href=cell.link)
         if cell.ok is not None:
-            html = _build_element("b", SIGNS[cell.ok]) + html
+            html = _build_element("b", VERDICT_SIGNS[cell.ok]) + html
         if cell.bar:
-            shapes = bar(cell.bar, lambda amount: f"{100 * amount / scale_maximum:.1f}%")
+            shapes = draw_bar(cell.bar, lambda amount: f"{100 * amount / scale_maximum:.1f}%")
             label = _build_element("span", html, data_widest=widest_text)
             html = _build_element("span", label + _build_element("svg", shapes, aria_hidden="true"), "measure")
         value = str(cell.bar.value + cell.bar.pale) if cell.bar else ""

@@ -5,10 +5,10 @@ from collections.abc import Iterable, Sequence
 from ipchain.errors import InvariantViolation
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import Block, Content
-from ipchain.sentences.visible_text import escape_controls, markdown
+from ipchain.sentences.visible_text import escape_controls, escape_markdown
 
 
-def as_markdown(document: Iterable[Block]) -> str:
+def render_markdown(document: Iterable[Block]) -> str:
     """Render the blocks, separated by empty lines. Raises InvariantViolation for a block that only HTML supports."""
     return "\n\n".join(filter(None, map(_draw, document))) + "\n"
 
@@ -16,15 +16,15 @@ def as_markdown(document: Iterable[Block]) -> str:
 def _draw(node: Content) -> str:
     match node:
         case str():
-            return markdown(node)
+            return escape_markdown(node)
         case tuple():
             return "".join(map(_draw, node))
         case blocks.AuthorText(text):
-            return markdown(" ".join(text.split()))
+            return escape_markdown(" ".join(text.split()))
         case blocks.Verbatim(text):
             return escape_controls(text)
         case blocks.Strong(text):
-            return f"**{markdown(text)}**"
+            return f"**{escape_markdown(text)}**"
         case blocks.Code(text):
             return f"`{escape_controls(text)}`"
         case blocks.Heading(text, level=level):
@@ -40,7 +40,7 @@ def _draw(node: Content) -> str:
         case blocks.Command(text):
             return f"```console\n$ {escape_controls(text)}\n```"
         case blocks.Details(summary, content):
-            return f"<details>\n<summary>{_draw(summary)}</summary>\n\n{as_markdown(content)}\n</details>"
+            return f"<details>\n<summary>{_draw(summary)}</summary>\n\n{render_markdown(content)}\n</details>"
     raise InvariantViolation("document.drawn-as-markdown", block=type(node).__name__)
 
 

@@ -74,7 +74,7 @@ def find_width(stream: TextIO) -> int | None:
 def split_lines(block: Block, width: int | None) -> Iterator[list[Piece]]:
     """Yield the lines of a block, each as texts with their tones."""
     if isinstance(block, Table):
-        yield from (list(_list_pieces(row, "")) for row in aligned(block))
+        yield from (list(_list_pieces(row, "")) for row in align_table(block))
     elif isinstance(block, Hanging) and width is not None:
         yield from _wrap(list(_list_pieces(block.label, "")), list(_list_pieces(block.text, "")), width)
     else:
@@ -105,21 +105,21 @@ def count_columns(text: str) -> int:
     return sum(2 if east_asian_width(character) in "WF" else 1 for character in text)
 
 
-def labelled(label: str, tone: Tone, text: Content, remark: str = "") -> Paragraph:
+def build_labelled_line(label: str, tone: Tone, text: Content, remark: str = "") -> Paragraph:
     """Build a line that begins with a coloured label, and may end with a faint remark."""
     return Paragraph((Span(label, tone), text, Span(remark, "faint")))
 
 
-def aligned(table: Table) -> Iterator[Paragraph]:
+def align_table(table: Table) -> Iterator[Paragraph]:
     """Yield the head and rows as indented lines. The first column is left-aligned, and the others right-aligned."""
-    rows = [list(map(text_of, row)) for row in (table.head, *table.rows)]
+    rows = [list(map(extract_plain_text, row)) for row in (table.head, *table.rows)]
     name_width, *cell_widths = (max(map(len, column)) for column in zip(*rows, strict=True))
     for index, (name, *cells) in enumerate(rows):
         line = "  ".join((name.ljust(name_width), *map(str.rjust, cells, cell_widths)))
         yield Paragraph(f"    {line}".rstrip(), "faint" if index == 0 else "")
 
 
-def text_of(content: Content) -> str:
+def extract_plain_text(content: Content) -> str:
     """Return the text of the content without its tones."""
     return "".join(text for text, _ in _list_pieces(content, ""))
 

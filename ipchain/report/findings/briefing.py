@@ -5,22 +5,22 @@ from importlib.resources import files
 from markupsafe import Markup
 
 from ipchain.report.findings.file import Findings
-from ipchain.report.findings.shown import figure_style, shown
-from ipchain.report.page.frame import rendered
+from ipchain.report.findings.shown import localize_findings, read_figure_css
+from ipchain.report.page.frame import render_template
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.catalogue import Language, language_tag
+from ipchain.sentences.catalogue import Language, get_language_tag
 from ipchain.version import VERSION
 
 
-def briefing(language: Language, findings: Findings | None = None) -> bytes:
+def render_briefing(language: Language, findings: Findings | None = None) -> bytes:
     """Render these findings, or else the shipped ones, as UTF-8 HTML. Each sheet covers two workstreams."""
-    content = shown(language, findings)
-    style = (files("ipchain.report.findings") / "briefing.css").read_text(encoding="utf-8") + figure_style()
-    return rendered(
+    content = localize_findings(language, findings)
+    style = (files("ipchain.report.findings") / "briefing.css").read_text(encoding="utf-8") + read_figure_css()
+    return render_template(
         "briefing.html.j2",
         Localizer(language),
         language,
-        language=language_tag(language),
+        language=get_language_tag(language),
         told=content,
         sheets=(content.streams[:2], content.streams[2:]),
         version=VERSION,

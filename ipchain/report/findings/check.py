@@ -13,31 +13,31 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.answers.causes import but_for
+from ipchain.answers.causes import find_listed_causes
 from ipchain.answers.replies import reply_to
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.plan import seeds_of
+from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
-from ipchain.report.findings.file import EVERY_STORY, FILE_NAME, Finding, Runs, Source, Value, number_in
-from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.files import shipped_scenarios
-from ipchain.scenario.loader import cells_of, load, question_of
+from ipchain.report.findings.file import ALL_SCENARIOS, FILE_NAME, Finding, Runs, Source, Value, parse_number
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.files import list_shipped_scenarios
+from ipchain.scenario.loader import build_question, load, load_all_cells
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import CellCoordinates
+from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.amounts import Amount
 from ipchain.sentences.sentence import Sentence
 
-NOTHING: Final = "nothing"
+MISSING_VALUE: Final = "nothing"
 """The result if a run lacks the data that a value reads. It never matches a stated value."""
 
 _ValueKey = tuple[str, str]
 """The id of a finding, and the name of one of its values."""
 
 
-class Checked(Struct, frozen=True, kw_only=True):
+class CheckedValue(Struct, frozen=True, kw_only=True):
     """One value of a finding: as `stated` in the file, and as `found` in the runs."""
 
     finding: str
@@ -58,7 +58,9 @@ class _Run(NamedTuple):
     seed: int
 
 
-def check(findings: Sequence[Finding], announce: Callable[[int], None] = lambda _runs: None) -> list[Checked]:
+def check_findings(
+    findings: Sequence[Finding], announce: Callable[[int], None] = lambda _runs: None
+) -> list[CheckedValue]:
     """Check every value, in the order of the file. `announce` is called first, with the number of runs needed.
 
     Raises UsageError or ScenarioError if a scenario, cell or question does not exist.
@@ -80,13 +82,13 @@ def check(findings: Sequence[Finding], announce: Callable[[int], None] = lambda 
     return [result for finding in findings for result in _compare_finding(finding, readings)]
 
 
-def command_of(runs: Runs) -> str:
+def format_run_command(runs: Runs) -> str:
     """Format the command that reproduces these runs."""
     return runs.command(_list_scenario_names(runs))
 
 
 def _list_scenario_names(runs: Runs) -> tuple[str, ...]:
-    if runs.run != EVERY_STORY:
+    if runs.run != ALL_SCENARIOS:
         return tuple(runs.run.split())
     return _list_scenarios_varying(frozenset(value.but_for for value in runs.values.values() if value.but_for))
 
@@ -95,7 +97,7 @@ def _list_scenario_names(runs: Runs) -> tuple[str, ...]:
 def _list_scenarios_varying(keys: frozenset[str]) -> tuple[str, ...]:
     """List the shipped scenarios that have a but-for question on each of these keys."""
     names = []
-    for full_name, _ in shipped_scenarios():
+    for full_name, _ in list_shipped_scenarios():
         scenario = _load_shipped(full_name.rpartition("/")[2])
         if all(_find_but_for_question(scenario, key) for key in keys):
             names.append(scenario.name)
@@ -104,7 +106,7 @@ def _list_scenarios_varying(keys: frozenset[str]) -> tuple[str, ...]:
 
 def _load_shipped(name: str, overrides: Sequence[str] = ()) -> Scenario:
     """Load a shipped scenario by its full name, because a file in the working folder could shadow the short one."""
-    for full_name, _ in shipped_scenarios():
+    for full_name, _ in list_shipped_scenarios():
         if full_name.rpartition("/")[2] == name:
             return load(full_name, overrides=overrides)
     raise UsageError(f"{FILE_NAME}: no shipped scenario is named '{name}'; 'ipchain list examples' has them")
@@ -114,7 +116,7 @@ def _find_but_for_question(scenario: Scenario, key: str) -> Question | None:
     """Find the first question whose `but_for` changes this key, and reduce it to that change. A comparison has none."""
     if scenario.compare:
         return None
-    for question in questions_of(scenario):
+    for question in list_questions(scenario):
         for change in question.but_for:
             if change.partition("=")[0] == key:
                 return replace(question, but_for=(change,))
@@ -125,7 +127,7 @@ def _list_runs(runs: Runs) -> Iterator[tuple[_Run, Scenario]]:
     """Yield one run for each scenario, selected cell and seed."""
     for name in _list_scenario_names(runs):
         scenario = _load_shipped(name, runs.overrides)
-        cells = [cell for cell in cells_of(scenario) if runs.where.items() <= set(cell.cell)]
+        cells = [cell for cell in load_all_cells(scenario) if runs.where.items() <= set(cell.cell)]
         if not cells:
             raise UsageError(f"{FILE_NAME}: 'where' names no cell of '{name}'; 'ipchain explain {name}' has them")
         seeds = _list_seeds(runs, scenario)
@@ -136,7 +138,7 @@ def _list_runs(runs: Runs) -> Iterator[tuple[_Run, Scenario]]:
 
 def _list_seeds(runs: Runs, scenario: Scenario) -> Sequence[int]:
     if runs.seeds:
-        return seeds_of(runs.seeds)
+        return parse_seeds(runs.seeds)
     return scenario.compare.seeds if scenario.compare else (scenario.seed,)
 
 
@@ -159,17 +161,17 @@ def _run_and_read(scenario: Scenario, seed: int, values: Sequence[Value]) -> lis
 def _read_source(facts: RunFacts, source: Source) -> object:
     """Read a source as a record with a `value` and the other fields that `pick` can name. None if the run lacks it."""
     if source.ask:
-        question = question_of(source.ask, facts.scenario)
+        question = build_question(source.ask, facts.scenario)
         reply = reply_to(facts, question)
         sentence_facts = _collect_sentence_facts((*reply.because, reply.answer))
-        counterfactual = next(iter(but_for(facts, question, reply)), None)
+        counterfactual = next(iter(find_listed_causes(facts, question, reply)), None)
         return {"value": reply.value, "said": sentence_facts, "but_for": counterfactual}
 
     if source.but_for:
         but_for_question = _find_but_for_question(facts.scenario, source.but_for)
         if but_for_question is None:
             return None
-        return next(iter(but_for(facts, but_for_question, reply_to(facts, but_for_question))), None)
+        return next(iter(find_listed_causes(facts, but_for_question, reply_to(facts, but_for_question))), None)
 
     if source.expect:
         verdict = _follow_path(facts.result.verdicts, source.expect)
@@ -229,19 +231,19 @@ def _find_by_index_or_id(elements: Sequence[Any], name: str) -> Any:
 # ---- comparing -------------------------------------------------------------------------------------
 
 
-def _compare_finding(finding: Finding, readings: Mapping[_ValueKey, Sequence[Any]]) -> Iterator[Checked]:
+def _compare_finding(finding: Finding, readings: Mapping[_ValueKey, Sequence[Any]]) -> Iterator[CheckedValue]:
     """Compare each value of a finding with its readings, and then each ratio of these values."""
     results: dict[str, list[Any]] = {}
 
-    def compare(name: str, stated: str, command: str) -> Checked:
-        texts = list(dict.fromkeys(_format_like_stated(result, stated) for result in results[name])) or [NOTHING]
-        holds = texts == [stated] and stated != NOTHING
-        return Checked(
+    def compare(name: str, stated: str, command: str) -> CheckedValue:
+        texts = list(dict.fromkeys(_format_like_stated(result, stated) for result in results[name])) or [MISSING_VALUE]
+        holds = texts == [stated] and stated != MISSING_VALUE
+        return CheckedValue(
             finding=finding.id, name=name, stated=stated, found=" or ".join(texts), holds=holds, command=command
         )
 
     for runs in finding.runs:
-        command = command_of(runs)
+        command = format_run_command(runs)
         for name, value in runs.values.items():
             results[name] = _aggregate(value, readings[finding.id, name])
             yield compare(name, value.stated, command)
@@ -292,10 +294,10 @@ def _format_like_stated(reading: Any, stated: str) -> str:
 
     A number gets the stated unit and precision. A mapping, such as the owners of a right, is reduced to its keys.
     """
-    stated_number = number_in(stated)
+    stated_number = parse_number(stated)
     amount = _compute_mean([reading])
     if amount is not None:
-        return stated_number.like_this(amount) if stated_number else str(reading)
+        return stated_number.format_alike(amount) if stated_number else str(reading)
     if reading is None:
-        return NOTHING
+        return MISSING_VALUE
     return " ".join(map(str, reading)) if isinstance(reading, Mapping | list | tuple) else str(reading)

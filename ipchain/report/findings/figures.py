@@ -10,7 +10,7 @@ from typing import Final
 from markupsafe import Markup
 
 from ipchain.report.charts import svg
-from ipchain.report.findings.file import Figure, Finding, Row, number_in
+from ipchain.report.findings.file import Figure, Finding, Row, parse_number
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 
@@ -23,7 +23,7 @@ _DOUBLE_LINE_HEIGHT: Final = 40
 _GAP: Final = 9
 
 
-def figure_of(finding: Finding, language: Language) -> Markup:
+def draw_figure(finding: Finding, language: Language) -> Markup:
     """Draw the figure as one `svg` element without ids or styles. Its ARIA label has all its text, row by row."""
     figure = finding.figure
     drawing = _Drawing(finding, language)
@@ -67,7 +67,7 @@ class _Drawing:
 
     def read_number(self, name: str) -> float:
         """Read the named value as a number. It is 0 if the name is empty or the value is not numeric."""
-        number = number_in(self.stated_values[name]) if name else None
+        number = parse_number(self.stated_values[name]) if name else None
         return float(number.size if number else Fraction())
 
     def find_plot_area(self) -> tuple[float, float]:
@@ -80,7 +80,7 @@ class _Drawing:
         return max(self.read_number(row.of or row.value) for row in self.figure.rows) or 1
 
     def _measure_text(self, text: LocalizedText | None) -> float:
-        return svg.width_of(self.format_text(text), _FONT_SIZE)
+        return svg.estimate_text_width(self.format_text(text), _FONT_SIZE)
 
 
 def _draw_label_and_note(drawing: _Drawing, row: Row, y: float) -> Iterator[Markup]:

@@ -16,8 +16,8 @@ from msgspec import Struct, field
 
 from ipchain.errors import UsageError
 from ipchain.names import DAY, SECOND
-from ipchain.scenario.files import shipped
-from ipchain.scenario.settings import data_of
+from ipchain.scenario.files import find_shipped_folder
+from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.sentences.amounts import translate_units
 from ipchain.sentences.catalogue import Language
@@ -27,10 +27,10 @@ Stream = Literal["regulation", "governance", "technical-standards", "use-cases"]
 Tone = Literal["good", "plain", "doubt", "bad"]
 
 FILE_NAME: Final = "findings.yaml"
-EVERY_STORY: Final = "*"
+ALL_SCENARIOS: Final = "*"
 """As the value of `run`: every shipped scenario that lists the change under `but_for`."""
 
-NAMED: Final = re.compile(r"\{(\w+)\}")
+PLACEHOLDER: Final = re.compile(r"\{(\w+)\}")
 """A reference to a named value in a text, such as `{wait}`."""
 
 _NUMBER: Final = re.compile(r"(?P<digits>\d[\d,]*(?:/\d+|\.(?P<decimals>\d+))?)(?: (?P<unit>\S+))?")
@@ -48,14 +48,14 @@ class Number(NamedTuple):
     decimals: int | None
     """None for a fraction such as 2/3, which is exact."""
 
-    def like_this(self, size: Fraction) -> str:
+    def format_alike(self, size: Fraction) -> str:
         """Format another size in this number's unit, rounded to the same number of decimals."""
         scaled = size / _UNITS[self.unit]
         digits = str(scaled) if self.decimals is None else f"{float(round(scaled, self.decimals)):,.{self.decimals}f}"
         return f"{digits} {self.unit}" if self.unit else digits
 
 
-def number_in(text: str) -> Number | None:
+def parse_number(text: str) -> Number | None:
     """Parse a number with an optional unit. None if the text is not a number, or its unit is unknown."""
     match = _NUMBER.fullmatch(text)
     if match is None or match["unit"] not in _UNITS:
@@ -197,7 +197,7 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     @property
     def scenarios(self) -> tuple[str, ...]:
         """The scenarios that the finding cites. The figure shows the first."""
-        return tuple(dict.fromkeys(name for runs in self.runs for name in runs.run.split() if name != EVERY_STORY))
+        return tuple(dict.fromkeys(name for runs in self.runs for name in runs.run.split() if name != ALL_SCENARIOS))
 
     def texts(self) -> Iterator[LocalizedText]:
         """Yield all texts of the finding, including those of its figure."""
@@ -208,12 +208,12 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     def filled(self, text: LocalizedText, language: Language) -> str:
         """Return the text in this language, with the stated values in place of their names."""
         values = self.stated
-        return NAMED.sub(lambda match: translate_units(values[match[1]], language), text.in_language(language))
+        return PLACEHOLDER.sub(lambda match: translate_units(values[match[1]], language), text.in_language(language))
 
     def _list_used_names(self) -> Iterator[str]:
         for text in self.texts():
             all_languages = str(msgspec.structs.astuple(text))
-            yield from NAMED.findall(all_languages)
+            yield from PLACEHOLDER.findall(all_languages)
         yield from (self.figure.since, self.figure.until)
         for row in self.figure.rows:
             yield from (row.value, row.of, row.mark, *(span.since for span in row.spans))
@@ -228,15 +228,15 @@ class Findings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     findings: tuple[Finding, ...]
 
 
-def findings_in(text: str) -> Findings:
+def parse_findings(text: str) -> Findings:
     """Parse a findings file. Raises ScenarioError for invalid YAML, and UsageError for a wrong key or value."""
     try:
-        return msgspec.convert(data_of(read_tree(text, FILE_NAME)), Findings, strict=False)
+        return msgspec.convert(strip_positions(read_tree(text, FILE_NAME)), Findings, strict=False)
     except msgspec.ValidationError as error:
         raise UsageError(f"{FILE_NAME}: {error}; docs/findings.md has its keys") from None
 
 
 @cache
-def shipped_findings() -> Findings:
+def load_shipped_findings() -> Findings:
     """Load the findings that ship with ipchain."""
-    return findings_in((shipped("scenarios") / FILE_NAME).read_text(encoding="utf-8"))
+    return parse_findings((find_shipped_folder("scenarios") / FILE_NAME).read_text(encoding="utf-8"))

@@ -8,13 +8,13 @@ from typing import get_args
 
 from msgspec import Struct
 
-from ipchain.report.findings.figures import figure_of
-from ipchain.report.findings.file import Finding, Findings, Stream, shipped_findings
+from ipchain.report.findings.figures import draw_figure
+from ipchain.report.findings.file import Finding, Findings, Stream, load_shipped_findings
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 
 
-class FindingShown(Struct, frozen=True, kw_only=True):
+class LocalizedFinding(Struct, frozen=True, kw_only=True):
     """One finding, ready to display. `figure` is an `svg` element, and all other texts are plain.
 
     `opens` names the scenario that the figure shows.
@@ -32,28 +32,28 @@ class FindingShown(Struct, frozen=True, kw_only=True):
     scenarios: tuple[str, ...]
 
 
-class StreamShown(Struct, frozen=True, kw_only=True):
+class LocalizedStream(Struct, frozen=True, kw_only=True):
     """The findings that belong to one of the four work streams of WIPO's Task Force."""
 
     id: str
     name: str
-    findings: tuple[FindingShown, ...]
+    findings: tuple[LocalizedFinding, ...]
 
 
-class Shown(Struct, frozen=True, kw_only=True):
+class LocalizedFindings(Struct, frozen=True, kw_only=True):
     """All findings, ready to display. `lead` is one line for a screen; `introduction` opens the briefing."""
 
     title: str
     lead: str
     introduction: str
-    streams: tuple[StreamShown, ...]
+    streams: tuple[LocalizedStream, ...]
     not_shown_title: str
     not_shown: tuple[str, ...]
 
 
-def shown(language: Language, findings: Findings | None = None) -> Shown:
+def localize_findings(language: Language, findings: Findings | None = None) -> LocalizedFindings:
     """Localize these findings, or by default those shipped with ipchain. They are numbered in file order."""
-    findings = findings or shipped_findings()
+    findings = findings or load_shipped_findings()
     say = Localizer(language).say
 
     streams = []
@@ -63,9 +63,9 @@ def shown(language: Language, findings: Findings | None = None) -> Shown:
             for number, finding in enumerate(findings.findings, 1)
             if finding.stream == stream
         )
-        streams.append(StreamShown(id=stream, name=say(f"scorecard.{stream}"), findings=stream_findings))
+        streams.append(LocalizedStream(id=stream, name=say(f"scorecard.{stream}"), findings=stream_findings))
 
-    return Shown(
+    return LocalizedFindings(
         title=say("finding.title"),
         lead=say("finding.lead", count=len(findings.findings)),
         introduction=findings.introduction.in_language(language),
@@ -75,17 +75,17 @@ def shown(language: Language, findings: Findings | None = None) -> Shown:
     )
 
 
-def figure_style() -> str:
+def read_figure_css() -> str:
     """Read the figures' CSS. The page defines its colours: --paper, --ink, --muted, --line, --blue, --amber, --red."""
     return (files("ipchain.report.findings") / "figures.css").read_text(encoding="utf-8")
 
 
-def _localize_finding(finding: Finding, number: int, language: Language) -> FindingShown:
-    return FindingShown(
+def _localize_finding(finding: Finding, number: int, language: Language) -> LocalizedFinding:
+    return LocalizedFinding(
         id=finding.id,
         number=number,
         claim=finding.filled(finding.claim, language),
-        figure=str(figure_of(finding, language)),
+        figure=str(draw_figure(finding, language)),
         gist=finding.filled(finding.gist, language),
         evidence=finding.filled(finding.evidence, language),
         limit=finding.filled(finding.limit, language),

@@ -9,7 +9,7 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import Terminal
 from ipchain.report.live.ticker import ticking
 from ipchain.report.live.view import LiveView
-from ipchain.report.progress import RunDisplay, describe_progress, periodic_lines
+from ipchain.report.progress import RunDisplay, build_line_printer, describe_progress
 from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Section
@@ -25,7 +25,7 @@ def show_as_lines(stream: TextIO, name: str, *, max_rows: int = MAX_ROWS) -> Ite
     """Print the first `max_rows` rows of the timeline as they happen, and say so if there are more."""
     view = LiveView()
     terminal = Terminal(stream, colour=False)
-    print_progress = periodic_lines(stream, name, describe_progress, first_us=SECOND)
+    print_progress = build_line_printer(stream, name, describe_progress, first_us=SECOND)
 
     def print_news(*, is_last: bool = False) -> None:
         if not view.has_begun:

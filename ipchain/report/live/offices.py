@@ -14,7 +14,7 @@ from ipchain.names import Height, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario_driver.clients import WAITING
-from ipchain.scenario_driver.office_keys import public_half
+from ipchain.scenario_driver.office_keys import derive_public_key
 from ipchain.trace import (
     TURN_OVER,
     BlockCommitted,
@@ -68,7 +68,9 @@ class LedgerStatus:
         self.offices: Final[dict[OfficeId, OfficeStatus]] = {}
         for office in scenario.offices:
             # An office of a scenario begins with one key for both roles.
-            first_key: SigningKey = public_half(scenario, office.code, KeyRole.EVENT) if self.has_real_keys else "ideal"
+            first_key: SigningKey = (
+                derive_public_key(scenario, office.code, KeyRole.EVENT) if self.has_real_keys else "ideal"
+            )
             keys = dict.fromkeys((KeyRole.EVENT, KeyRole.CONSENSUS), first_key)
             self.offices[office.code] = OfficeStatus(office.name, keys)
         self._turn_after: dict[Height, int] = {}

@@ -15,7 +15,7 @@ from ipchain.report.timeline.model import TimelineRow
 from ipchain.report.timeline.recorder import TimelineRecorder
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.sentences.clauses import as_sentence
 from ipchain.trace import Event
 
@@ -38,7 +38,7 @@ class LiveView:
 
     def begin(self, scenario: Scenario, signatures: Signatures) -> Collection[type[Event]]:
         """Prepare for the run, and return the kinds of event to observe."""
-        self.ledgers = {part.ledger: LedgerStatus(part, signatures) for part in ledgers_of(scenario)}
+        self.ledgers = {part.ledger: LedgerStatus(part, signatures) for part in split_by_ledger(scenario)}
         self.recorder = TimelineRecorder(scenario)
         as_sentence(say("waiting"))  # reads the language files now, while that delays no office
         self.progress = Progress(0, scenario.duration_us, 0, 0, is_live=True)

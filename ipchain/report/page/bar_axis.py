@@ -8,9 +8,9 @@ from datetime import timedelta
 from typing import Final
 
 from ipchain.names import SECOND
-from ipchain.report.charts.office_map import NAMED
-from ipchain.report.charts.svg import width_of
-from ipchain.report.charts.time_line import Axis
+from ipchain.report.charts.office_map import MAX_OFFICES_WITH_LABELS
+from ipchain.report.charts.svg import estimate_text_width
+from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.picture import Scene
 from ipchain.report.data.tracks import Track, When
 from ipchain.report.page.scenes import Scenes
@@ -42,7 +42,7 @@ def find_deadline(scenes: Scenes) -> When | None:
     return None
 
 
-def build_axis(scenes: Scenes, tracks: Iterable[Track], deadline: When | None) -> Axis:
+def build_axis(scenes: Scenes, tracks: Iterable[Track], deadline: When | None) -> TimelineAxis:
     """Build an axis with room for the bars' changes, the deadline, and all scenes but those about other rights."""
     picture = scenes.picture
     moments = _list_change_times(scenes, tracks)
@@ -55,7 +55,7 @@ def build_axis(scenes: Scenes, tracks: Iterable[Track], deadline: When | None) -
             moments.append(scene.when)
 
     condition_times = {change.when for track in picture.conditions.values() for change in track}
-    if len(condition_times) <= NAMED:
+    if len(condition_times) <= MAX_OFFICES_WITH_LABELS:
         for when in sorted(condition_times):
             if _is_apart(when, moments):
                 moments.append(when)
@@ -64,7 +64,7 @@ def build_axis(scenes: Scenes, tracks: Iterable[Track], deadline: When | None) -
     start = () if has_first_day else ((scenes.first_day, 0),)
     end = picture.scenes[-1].when
     before_end = [moment for moment in moments if moment < end]
-    return Axis([*start, *before_end, end], is_calendar=picture.is_calendar)
+    return TimelineAxis([*start, *before_end, end], is_calendar=picture.is_calendar)
 
 
 def _list_change_times(scenes: Scenes, tracks: Iterable[Track]) -> list[When]:
@@ -97,7 +97,7 @@ def _is_apart(when: When, moments: Iterable[When]) -> bool:
     return not any(other_day == day and abs(time_us - other_us) <= SAME_MOMENT_US for other_day, other_us in moments)
 
 
-def list_ticks(axis: Axis, scenes: Scenes) -> tuple[tuple[float, str, bool], ...]:
+def list_ticks(axis: TimelineAxis, scenes: Scenes) -> tuple[tuple[float, str, bool], ...]:
     """List the ticks that fit on a desktop: position, label, and whether the label also fits on a phone."""
     if scenes.picture.is_calendar:
         ticks = [(x, scenes.day(day)) for x, day in axis.days()]
@@ -115,7 +115,7 @@ def _drop_overlapping(ticks: Iterable[tuple[float, str]], axis_pixels: int) -> I
     for x, label in ticks:
         if label in spans:
             continue
-        width = 100 * width_of(label, 12) / axis_pixels
+        width = 100 * estimate_text_width(label, 12) / axis_pixels
         left = x - width * _SHARE_LEFT_OF_TICK[choose_text_anchor(x)]
         right = left + width
         if all(right + 2 < other_left or other_right + 2 < left for other_left, other_right in spans.values()):

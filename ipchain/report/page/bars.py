@@ -11,11 +11,11 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.report.charts.office_map import FEW, NAMED
-from ipchain.report.charts.svg import width_of
-from ipchain.report.charts.time_line import Axis
+from ipchain.report.charts.office_map import MAX_OFFICES_ON_SMALL_MAP, MAX_OFFICES_WITH_LABELS
+from ipchain.report.charts.svg import estimate_text_width
+from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.subjects import Strip
-from ipchain.report.data.tracks import Change, Subject, Track, When, change_at
+from ipchain.report.data.tracks import Change, Subject, Track, When, find_change_at
 from ipchain.report.page.bar_axis import DESKTOP_WIDTH, SAME_MOMENT_US, build_axis, find_deadline, list_ticks
 from ipchain.report.page.scenes import Look, Scenes
 from ipchain.sentences.visible_text import escape_controls
@@ -27,7 +27,7 @@ _MIN_SEGMENT_WIDTH: Final = 0.6
 _MAX_SEGMENT_X: Final = 99.4
 
 
-class Stretch(Struct, frozen=True):
+class BarSegment(Struct, frozen=True):
     """A segment of a bar in which the office looks the same. `x` and `width` are in per cent of the axis.
 
     `until` is None if the segment lasts to the end. `text` is the label that fits, and may be empty.
@@ -49,7 +49,7 @@ class Bar(Struct, frozen=True):
     """
 
     name: str
-    stretches: tuple[Stretch, ...]
+    stretches: tuple[BarSegment, ...]
     told: str
     says: str = ""
     is_unverified: bool = False
@@ -64,7 +64,7 @@ class Bars(Struct, frozen=True):
     its label, and whether a phone has room for it. `left_out` counts the offices that got no row.
     """
 
-    axis: Axis
+    axis: TimelineAxis
     rows: tuple[Bar, ...]
     title: str
     column: str
@@ -73,7 +73,7 @@ class Bars(Struct, frozen=True):
     left_out: int
 
 
-def bars_of(scenes: Scenes) -> Bars:
+def build_bars(scenes: Scenes) -> Bars:
     """Build all rows: first the strips (the bars of keys, motions and titles), then those of the offices."""
     say = scenes.say
     question = scenes.asking
@@ -85,7 +85,9 @@ def bars_of(scenes: Scenes) -> Bars:
     office_bars = {office: _build_office_bar(office, tracks.get(office, ()), scenes, axis) for office in scenes.offices}
     non_empty_bars = {office: bar for office, bar in office_bars.items() if bar.stretches or bar.says}
     groups = _group_offices(non_empty_bars, scenes)
-    office_rows = [replace(office_bars[group[0]], name=_name_group(group, scenes)) for group in groups[:NAMED]]
+    office_rows = [
+        replace(office_bars[group[0]], name=_name_group(group, scenes)) for group in groups[:MAX_OFFICES_WITH_LABELS]
+    ]
     rows = _mark_asked_rows([*strip_rows, *office_rows], groups, scenes)
 
     deadline_mark = None
@@ -100,7 +102,7 @@ def bars_of(scenes: Scenes) -> Bars:
         column=_name_answer_column(scenes) if any(row.says for row in rows) else "",
         limit=deadline_mark,
         ticks=list_ticks(axis, scenes),
-        left_out=sum(map(len, groups[NAMED:])),
+        left_out=sum(map(len, groups[MAX_OFFICES_WITH_LABELS:])),
     )
 
 
@@ -112,7 +114,7 @@ def _mark_asked_rows(rows: Sequence[Bar], groups: Sequence[Sequence[str]], scene
     first_office_index = len(scenes.asking.strips)
     named_indexes = [
         index
-        for index, group in enumerate(groups[:NAMED], first_office_index)
+        for index, group in enumerate(groups[:MAX_OFFICES_WITH_LABELS], first_office_index)
         if scenes.asking.office in group or len(groups) == 1
     ]
     if not named_indexes and scenes.subject.kind == "ballot":
@@ -163,17 +165,19 @@ def _align_changes(subject: Subject) -> dict[str, Track]:
 # ---- one bar
 
 
-def _build_strip_bar(strip: Strip, scenes: Scenes, axis: Axis) -> Bar:
+def _build_strip_bar(strip: Strip, scenes: Scenes, axis: TimelineAxis) -> Bar:
     say = scenes.say
     looks = [(when, Look(style, "", say.said(label))) for when, style, label in strip.changes]
     return _build_bar(say.said(strip.name), looks, scenes, axis)
 
 
-def _build_office_bar(office: str, track: Track, scenes: Scenes, axis: Axis) -> Bar:
+def _build_office_bar(office: str, track: Track, scenes: Scenes, axis: TimelineAxis) -> Bar:
     """Build an office's bar from the changes of the subject and of its own condition. The caller names the bar."""
     conditions = scenes.picture.conditions.get(office, ())
     times = sorted({change.when for change in (*track, *conditions)})
-    looks = [(when, scenes.look_of(office, change_at(track, when), scenes.condition(office, when))) for when in times]
+    looks = [
+        (when, scenes.get_look(office, find_change_at(track, when), scenes.condition(office, when))) for when in times
+    ]
 
     answer = scenes.asking.answers.get(office)
     if answer is not None and answer.ranks_from is not None and looks:
@@ -227,7 +231,7 @@ def _name_last_owners(track: Track, scenes: Scenes) -> str:
     return scenes.say.owners(owner_history[-1]) if owner_history else ""
 
 
-def _build_bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, axis: Axis) -> Bar:
+def _build_bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, axis: TimelineAxis) -> Bar:
     """Build a bar with one segment for each period in which the look stays the same."""
     starts = _find_segment_starts(looks, axis)
     ends: list[tuple[float, When | None]] = [(x, when) for x, when, _ in starts[1:]]
@@ -238,7 +242,7 @@ def _build_bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, ax
         if look.style == "none":
             continue
         width = round(max(_MIN_SEGMENT_WIDTH, end_x - x), 2)
-        segments.append(Stretch(since, until, min(x, _MAX_SEGMENT_X), width, look, _choose_label(look, width)))
+        segments.append(BarSegment(since, until, min(x, _MAX_SEGMENT_X), width, look, _choose_label(look, width)))
 
     say = scenes.say
     phrases = (say("from", when=scenes.when(segment.since), what=segment.look.word) for segment in segments)
@@ -246,7 +250,7 @@ def _build_bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, ax
     return Bar(name, tuple(segments), description)
 
 
-def _find_segment_starts(looks: Sequence[tuple[When, Look]], axis: Axis) -> list[tuple[float, When, Look]]:
+def _find_segment_starts(looks: Sequence[tuple[When, Look]], axis: TimelineAxis) -> list[tuple[float, When, Look]]:
     """Return the position, time and new look of each change. Of several at one position, the last counts."""
     grid = 2 if len(looks) > _MAX_EXACT_CHANGES else 0.01
     changes_by_x: dict[float, tuple[When, Look]] = {}
@@ -267,7 +271,7 @@ def _choose_label(look: Look, width: float) -> str:
     """Return the look's full or short label, whichever first fits a segment of this width. Empty if neither does."""
     available_pixels = width * DESKTOP_WIDTH / 100 - 6
     for label in map(escape_controls, (look.word, look.short)):
-        if width_of(label, 12) <= available_pixels:
+        if estimate_text_width(label, 12) <= available_pixels:
             return label
     return ""
 
@@ -279,7 +283,7 @@ def _group_offices(bars: dict[str, Bar], scenes: Scenes) -> list[list[str]]:
     """Return the offices of each row. With many offices, the asked office and those with a fault come first."""
     kind = scenes.subject.kind
     alike_groups = _group_alike_bars(bars)
-    max_separate_rows = FEW if kind in {"leader", "owner"} else NAMED
+    max_separate_rows = MAX_OFFICES_ON_SMALL_MAP if kind in {"leader", "owner"} else MAX_OFFICES_WITH_LABELS
     if len(bars) > max_separate_rows:
         asked_office = scenes.asking.office
         faulty_offices = scenes.picture.conditions.keys()

@@ -11,7 +11,7 @@ from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, a
 from ipchain.report.page.writer import SectionLocalizer
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none for a run that recorded no sizes."""
     office_costs = run.measured.paid
     if not office_costs:

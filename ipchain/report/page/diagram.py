@@ -10,9 +10,9 @@ from typing import Final
 from markupsafe import Markup
 
 from ipchain.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, Diagram, Row
-from ipchain.report.charts.marks import SHAPES, class_of
-from ipchain.report.charts.space_time import Arrow, heads, lines
-from ipchain.report.charts.svg import element, shapes, text
+from ipchain.report.charts.marks import SHAPES, format_marker_class
+from ipchain.report.charts.space_time import Arrow, build_arrowhead_path, build_shaft_path
+from ipchain.report.charts.svg import build_shape_path, element, text
 from ipchain.report.document.blocks import Block, Code, Finding, Paragraph, Span, Table, add_notes
 from ipchain.report.page.frame import PageSection
 from ipchain.report.page.writer import SectionLocalizer
@@ -33,7 +33,7 @@ _MARKS: Final = {
 """The shape and the index of the colour for each mark."""
 
 
-def section(diagram: Diagram | None, language: Language) -> PageSection:
+def build_section(diagram: Diagram | None, language: Language) -> PageSection:
     """Build the section that comes first for every reader. It is open unless the scenario expects the violation."""
     say = SectionLocalizer(language, "diagram")
     blocks = [] if diagram is None else list(_build_blocks(diagram, say))
@@ -92,7 +92,9 @@ def _build_svg(width: int, *content: Markup, label: str = "") -> Markup:
 
 def _draw_mark(mark: str, x: float) -> Markup:
     shape, series = _MARKS[mark]
-    return element("path", d=shapes([(x, _ROW_MIDDLE)], SHAPES[shape]), class_=class_of(shape, f"s{series}"))
+    return element(
+        "path", d=build_shape_path([(x, _ROW_MIDDLE)], SHAPES[shape]), class_=format_marker_class(shape, f"s{series}")
+    )
 
 
 def _draw_lanes(row: Row, diagram: Diagram, meanings: dict[str, str]) -> Markup:
@@ -118,8 +120,8 @@ def _draw_lanes(row: Row, diagram: Diagram, meanings: dict[str, str]) -> Markup:
     return _build_svg(
         _LANE_WIDTH * len(row.marks),
         *lifelines,
-        element("path", d=lines(arrows), class_=f"thin {colour}"),
-        element("path", d=heads(arrows), class_=f"fill {colour}"),
+        element("path", d=build_shaft_path(arrows), class_=f"thin {colour}"),
+        element("path", d=build_arrowhead_path(arrows), class_=f"fill {colour}"),
         *marks,
         label="; ".join(f"{name} {meanings[mark]}" for name, mark in lane_marks if mark in meanings),
     )

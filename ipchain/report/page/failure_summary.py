@@ -11,10 +11,10 @@ from msgspec import Struct
 from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.data.run import RunData
 from ipchain.report.data.story import FaultShown
-from ipchain.report.data.tracks import AT_ONCE
-from ipchain.report.page.power import who_blocks
+from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US
+from ipchain.report.page.power import describe_veto_players
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.report.summary import shows_a_break
+from ipchain.report.summary import shows_violation
 from ipchain.sentences.localized import LocalizedText
 
 
@@ -68,7 +68,7 @@ def list_broken_guarantees(results: MustHold) -> tuple[Shown, ...]:
     """List the guarantees that broke without deciding the verdict, the earliest first. Empty if the run failed."""
     if results.verdict == "does-not-hold":
         return ()
-    broken_checks = [check for check in results.checks if shows_a_break(check.kind, check.verdict)]
+    broken_checks = [check for check in results.checks if shows_violation(check.kind, check.verdict)]
     return tuple(sorted(broken_checks, key=_rank_by_violation_time))
 
 
@@ -173,7 +173,7 @@ def _describe_worst_lag(run: RunData, say: SectionLocalizer) -> Iterator[str]:
     if run.lag is None:
         return
     worst_lag = max(run.lag.offices, key=lambda lag: lag.oldest_us)
-    if worst_lag.oldest_us > AT_ONCE:
+    if worst_lag.oldest_us > MAX_PROMPT_DELAY_US:
         office = say.office(worst_lag.office)
         length = say.length(worst_lag.oldest_us)
         yield say("verdict.stayed-behind" if worst_lag.at_end else "verdict.caught-up", office=office, length=length)
@@ -184,7 +184,7 @@ def _describe_blockers(run: RunData, say: SectionLocalizer) -> Iterator[str]:
     power = run.power
     if power is None:
         return
-    yield who_blocks(power, say)
+    yield describe_veto_players(power, say)
 
     if power.enough.others:
         key = "verdict.halts-validators"

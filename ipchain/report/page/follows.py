@@ -9,10 +9,10 @@ from collections.abc import Iterator, Sequence
 from ipchain.report.document.blocks import Block, Content, Finding, Heading, Paragraph, Table, add_notes
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.registry_summary import FitCounted, FitMeasured
-from ipchain.scenario.describing.fit_forecast import MOST_COALITIONS_NAMED, fit_text
+from ipchain.scenario.describing.fit_forecast import MAX_COALITIONS_NAMED, format_fit
 
 
-def blocks(fits: Sequence[FitMeasured], say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(fits: Sequence[FitMeasured], say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if no ledger follows another."""
     if not fits:
         return
@@ -56,7 +56,7 @@ def _describe_fit(fit: FitCounted | None, say: SectionLocalizer) -> str:
     """Format a fit as a share, with the counts of coalitions if they are small. None means too many to count."""
     if fit is None:
         return say("not-counted")
-    share = say.units(fit_text(fit.share))
-    if int(fit.winning) > MOST_COALITIONS_NAMED:
+    share = say.units(format_fit(fit.share))
+    if int(fit.winning) > MAX_COALITIONS_NAMED:
         return share
     return say("counted", share=share, count=int(fit.followed), total=int(fit.winning))

@@ -19,14 +19,14 @@ from jinja2.bccache import Bucket
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.answers.layout import Explained
-from ipchain.report.data.first_sheet import RowShown
-from ipchain.report.data.localized import authors_text
-from ipchain.report.document.blocks import Block, Finding, Marked, badge
+from ipchain.answers.layout import QuestionLayout
+from ipchain.report.data.first_sheet import FirstSheetRow
+from ipchain.report.data.localized import wrap_author_text
+from ipchain.report.document.blocks import Block, Finding, Marked, build_badge
 from ipchain.report.document.html import Html
 from ipchain.report.page import glossary
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.catalogue import language_tag
+from ipchain.sentences.catalogue import get_language_tag
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
 
@@ -34,19 +34,19 @@ STYLES: Final = ("page/assets/page.css", "charts/style.css")
 SCRIPTS: Final = ("page/assets/page.js",)
 
 
-class AskedShown(NamedTuple):
+class HeaderQuestion(NamedTuple):
     """A question of a run, as the header shows it.
 
     `short` is the opening of its answer. `rests_on` are the rows of the steps that the answer cites; if there are any,
     they replace the line that names these steps.
     """
 
-    explained: Explained
+    explained: QuestionLayout
     short: str
-    rests_on: Sequence[RowShown]
+    rests_on: Sequence[FirstSheetRow]
 
 
-class Top(Struct, frozen=True):
+class PageHeader(Struct, frozen=True):
     """The header of a page: what a reader sees first.
 
     `tab` is the title of the browser's tab, and `question` the author's title. `answer` is followed by the run's
@@ -60,7 +60,7 @@ class Top(Struct, frozen=True):
     lines: Sequence[tuple[str, str]] = ()
     is_alarm: bool = False
     banner: str = ""
-    asked: Sequence[AskedShown] = ()
+    asked: Sequence[HeaderQuestion] = ()
     beside: Sequence[tuple[str, str]] = ()
 
 
@@ -74,10 +74,10 @@ class PageSection(Struct, frozen=True):
     on_paper: bool = True
 
 
-def framed(
+def render_framed_page(
     words: Localizer,
     authors_language: str,
-    top: Top,
+    top: PageHeader,
     *,
     first: Markup,
     sections: Iterable[PageSection],
@@ -107,17 +107,17 @@ def framed(
     if with_glossary:
         bodies = [body for _, _, body in rendered_sections]
         plain_text = re.sub(r"<[^>]*>", " ", " ".join((first, *bodies)))
-        blocks = [Finding(words.say("glossary.lead")), glossary.terms_in(plain_text, words.language)]
+        blocks = [Finding(words.say("glossary.lead")), glossary.build_glossary(plain_text, words.language)]
         glossary_section = PageSection("glossary", words.say("glossary.title"), blocks, on_paper=False)
         rendered_sections.append(render_section(glossary_section, blocks))
 
     style = _build_stylesheet((*STYLES, *styles), top.banner or words.say("page.simulated"), sheet_head)
     script = _read_assets((*SCRIPTS, *scripts))
-    return rendered(
+    return render_template(
         "page.html.j2",
         words,
         authors_language,
-        language=language_tag(words.language),
+        language=get_language_tag(words.language),
         top=top,
         first=first,
         sections=rendered_sections,
@@ -129,7 +129,7 @@ def framed(
     ).encode()
 
 
-def bare(
+def render_bare_page(
     template: str, styles: tuple[str, ...], scripts: tuple[str, ...], *, is_served: bool = False, **variables: object
 ) -> str:
     """Render a page without the frame and the localizer. The template also gets `style`, `script` and `policy`.
@@ -140,20 +140,20 @@ def bare(
     script = _read_assets(scripts)
     policy = _build_security_policy(style, script, is_served=is_served)
     assets = {"style": Markup(style), "script": Markup(script), "policy": policy}  # noqa: S704 - our assets
-    return _environment().get_template(template).render(**assets, **variables)
+    return _get_environment().get_template(template).render(**assets, **variables)
 
 
-def rendered(template: str, words: Localizer, authors_language: str, **variables: object) -> Markup:
-    """Render one template. Besides `variables`, it gets `words`, `say`, `draw`, `badge`, `own` and `marked`."""
+def render_template(template: str, words: Localizer, authors_language: str, **variables: object) -> Markup:
+    """Render one template. Besides `variables`, it gets `words`, `say`, `draw`, `build_badge`, `own` and `marked`."""
     draw = Html(words.language, authors_language).draw
-    compiled_template = _environment().get_template(template)
+    compiled_template = _get_environment().get_template(template)
     return Markup(  # noqa: S704 - escaped by the template
         compiled_template.render(
             words=words,
             say=words.say,
             draw=draw,
-            badge=badge,
-            own=lambda text: draw(authors_text(text)),
+            badge=build_badge,
+            own=lambda text: draw(wrap_author_text(text)),
             marked=lambda text: draw(Marked(text)),
             **variables,
         )
@@ -176,7 +176,7 @@ class _CompiledTemplates(FileSystemBytecodeCache):
 
 
 @cache
-def _environment() -> Environment:
+def _get_environment() -> Environment:
     try:
         bytecode_cache = _CompiledTemplates(pattern=f"ipchain-{VERSION}-%s.cache")
     except (OSError, RuntimeError):  # no temporary folder, or one that others can write to

@@ -7,15 +7,15 @@ from functools import cache
 from typing import Final
 
 from ipchain.report.document.blocks import Content, Facts, Span
-from ipchain.sentences.catalogue import Language, template
-from ipchain.sentences.glossary import glossary
+from ipchain.sentences.catalogue import Language, get_template
+from ipchain.sentences.glossary import load_glossary
 
 _CODE_SPAN: Final = re.compile(r"`([^`]*)`")
 _WORD_START: Final = re.compile(r"(?<![\w-])")
 _WORD_END: Final = re.compile(r"(?:s|es)?(?![\w-])")
 
 
-def terms_in(text: str, language: Language) -> Facts:
+def build_glossary(text: str, language: Language) -> Facts:
     """List the glossary's terms that occur in the text, in the glossary's order, each with its meanings."""
     folded_text = text.casefold()
     rows = [
@@ -29,7 +29,7 @@ def terms_in(text: str, language: Language) -> Facts:
 def _is_used(term: str, folded_text: str, language: Language) -> bool:
     """Return whether the term, or its plural, occurs in the text as a whole word."""
     folded_term = term.casefold()
-    if not template(language, "language", "space"):  # the language has no spaces between words
+    if not get_template(language, "language", "space"):  # the language has no spaces between words
         return folded_term in folded_text
 
     start = folded_text.find(folded_term)
@@ -43,7 +43,7 @@ def _is_used(term: str, folded_text: str, language: Language) -> bool:
 @cache
 def _load_meanings(language: Language) -> Mapping[str, Sequence[Content]]:
     """Return the meanings of each term. If a term has several, each begins with the area that it belongs to."""
-    rows = glossary(language)
+    rows = load_glossary(language)
     meaning_counts = Counter(row.term for row in rows)
 
     meanings: dict[str, list[Content]] = {}

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from ipchain.governance.constitution import KINDS
-from ipchain.report.data.governance import Governance, MotionShown, RuleShown, VoterShown
+from ipchain.report.data.governance import Governance, MotionData, RuleData, VoterData
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     AuthorText,
@@ -19,12 +19,12 @@ from ipchain.report.document.blocks import (
     Span,
     Table,
     add_notes,
-    badge,
+    build_badge,
 )
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.scenario.sections.voters import PREFIX
+from ipchain.scenario.sections.voters import LOAD_MOTION_PREFIX
 
-MODELS: Final = ("one-office-one-vote", "weighted", "two-chamber", "lead-office", "rotating-chair")
+BUILT_IN_GOVERNANCE_MODELS: Final = ("one-office-one-vote", "weighted", "two-chamber", "lead-office", "rotating-chair")
 """The governance models that have a name and a description in the catalogue. A plugin's model has neither."""
 
 _MAX_GENERATED_MOTIONS: Final = 3
@@ -33,12 +33,12 @@ _MAX_GENERATED_MOTIONS: Final = 3
 _TONES: Final = {"adopted": "good", "yes": "good", "rejected": "stop", "no": "stop"}
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks. Every run has a constitution, so there always are some."""
     governance = run.governance
     motions = governance.motions
     adopted_count = sum(motion.outcome == "adopted" for motion in motions)
-    yield Finding(say(governance.model if governance.model in MODELS else "own-model"))
+    yield Finding(say(governance.model if governance.model in BUILT_IN_GOVERNANCE_MODELS else "own-model"))
     yield Finding(say("count", adopted=adopted_count, total=len(motions)) if motions else say("no-motions"))
     yield Heading(say("votes"))
     yield _build_vote_table(governance, [office.code for office in run.head.offices], say)
@@ -47,17 +47,17 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         "rules",
         say("caption-rules"),
         governance.rules,
-        head_decision=lambda rule: _kind(rule.decision, say),
+        head_decision=lambda rule: _name_decision(rule.decision, say),
         head_quota=lambda rule: _describe_quota(rule, say),
         head_veto_of=lambda rule: say.offices(rule.veto) or say("no-veto"),
         head_period=lambda rule: say.length(rule.period_us),
     )
-    yield from _settings(governance, say)
+    yield from _describe_settings(governance, say)
 
     if motions:
         yield Heading(say("motions"))
     if governance.voters:
-        yield _voters(governance.voters, say)
+        yield _build_voter_table(governance.voters, say)
     yield from _describe_motions(motions, say)
 
     if governance.refused:
@@ -65,9 +65,9 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         yield _list_refusals(governance, say)
 
 
-def _describe_motions(motions: Sequence[MotionShown], say: SectionLocalizer) -> Iterator[Block]:
+def _describe_motions(motions: Sequence[MotionData], say: SectionLocalizer) -> Iterator[Block]:
     """Describe every motion that the scenario spells out, and the first few generated ones."""
-    generated_names = [motion.name for motion in motions if motion.name.startswith(PREFIX)]
+    generated_names = [motion.name for motion in motions if motion.name.startswith(LOAD_MOTION_PREFIX)]
     omitted_names = set(generated_names[_MAX_GENERATED_MOTIONS:])
     for number, motion in enumerate(motions, 1):
         if motion.name not in omitted_names:
@@ -84,7 +84,7 @@ def _list_refusals(governance: Governance, say: SectionLocalizer) -> Bullets:
     return Bullets(lines)
 
 
-def _voters(voters: Sequence[VoterShown], say: SectionLocalizer) -> Table:
+def _build_voter_table(voters: Sequence[VoterData], say: SectionLocalizer) -> Table:
     """Show how often each office voted, and how often it was on the losing side."""
 
     def format_share(count: int, total: int) -> str:
@@ -100,7 +100,7 @@ def _voters(voters: Sequence[VoterShown], say: SectionLocalizer) -> Table:
     )
 
 
-def _settings(governance: Governance, say: SectionLocalizer) -> Iterator[Block]:
+def _describe_settings(governance: Governance, say: SectionLocalizer) -> Iterator[Block]:
     """Describe the endorsements that acts need, the emergency clause, and the entries lost in a refounding."""
     for act, count in governance.endorse:
         yield Paragraph(say("endorse", act=act, count=count))
@@ -152,11 +152,11 @@ def _build_vote_table(governance: Governance, offices: Sequence[str], say: Secti
     )
 
 
-def _kind(decision: str, say: SectionLocalizer) -> str:
+def _name_decision(decision: str, say: SectionLocalizer) -> str:
     return say(decision if decision in KINDS else "any-decision")
 
 
-def _describe_quota(rule: RuleShown, say: SectionLocalizer) -> str:
+def _describe_quota(rule: RuleData, say: SectionLocalizer) -> str:
     """Describe the majority that a rule requires, and its quorum if it has one."""
     key = f"quota-more-of-{rule.quota_of}" if rule.more_than else f"quota-of-{rule.quota_of}"
     majority = say(key, quota="{}/{}".format(*rule.quota))
@@ -166,13 +166,13 @@ def _describe_quota(rule: RuleShown, say: SectionLocalizer) -> str:
     return majority
 
 
-def _describe_motion(motion: MotionShown, number: int, say: SectionLocalizer) -> Iterator[Block]:
+def _describe_motion(motion: MotionData, number: int, say: SectionLocalizer) -> Iterator[Block]:
     """Describe one motion: its subject, its result, its proposer and its ballots."""
     concerns_office = motion.concerns not in {"", *KINDS}
-    subject = say.office(motion.concerns) if concerns_office else _kind(motion.concerns, say)
-    yield Heading((_kind(motion.kind, say), " · ", AuthorText(subject), " ", Code(motion.name)), level=4)
+    subject = say.office(motion.concerns) if concerns_office else _name_decision(motion.concerns, say)
+    yield Heading((_name_decision(motion.kind, say), " · ", AuthorText(subject), " ", Code(motion.name)), level=4)
 
-    result = badge(_TONES.get(motion.outcome, "wait"), say(motion.outcome or "undecided"))
+    result = build_badge(_TONES.get(motion.outcome, "wait"), say(motion.outcome or "undecided"))
     yield Paragraph((result, " ", say.sentences(*_describe_decision(motion, say))))
     opened = say.time(motion.opened_at)
     closes = say.time(motion.closes_at)
@@ -188,7 +188,7 @@ def _describe_motion(motion: MotionShown, number: int, say: SectionLocalizer) ->
             motion.ballots,
             head_office=lambda ballot: say.office(ballot.voter),
             head_choice=lambda ballot: add_notes(
-                badge(_TONES.get(ballot.choice, "wait"), say(ballot.choice or "not-taken")), ballot.reason_said
+                build_badge(_TONES.get(ballot.choice, "wait"), say(ballot.choice or "not-taken")), ballot.reason_said
             ),
             head_counted=lambda ballot: ballot.choice and say.number(voting_weights.get(ballot.voter, 0)),
             head_block=lambda ballot: say.number(ballot.height),
@@ -201,7 +201,7 @@ def _describe_motion(motion: MotionShown, number: int, say: SectionLocalizer) ->
         yield Paragraph(say("silent", offices=say.offices(non_voters)), "note")
 
 
-def _describe_decision(motion: MotionShown, say: SectionLocalizer) -> Iterator[str]:
+def _describe_decision(motion: MotionData, say: SectionLocalizer) -> Iterator[str]:
     """Say when the motion was decided, and from which block it is in force."""
     if motion.decided_at is None:
         yield say("told-undecided")

@@ -9,10 +9,10 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.interop.layers import Layer
-from ipchain.report.data.interop import MOST_OFFICES, InteropShown, KappaShown, PairShown, RouteShown
+from ipchain.report.data.interop import MAX_TABLE_OFFICES, InteropShown, KappaShown, PairShown, RouteShown
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Details, Finding, Heading, Paragraph, Table
-from ipchain.report.page.words import quoted
+from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
 
 _DEFINED_METRICS: Final = (
@@ -30,7 +30,7 @@ _UNIT_KEYS: Final = {"kappa": "unit-kappa", "staleness": "unit-time"}
 """The sentence key of the unit, for each defined metric that is not a share."""
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none for a run stored by a version that did not measure interoperability."""
     interop = run.interop
     if interop is None:
@@ -185,7 +185,7 @@ def _build_round_trip_table(interop: InteropShown, say: SectionLocalizer) -> tup
         lost_fields=lambda route: say.list(map(say.said, route.gone)) or say("nothing-lost"),
     )
     finding = say("records-lose", count=interop.records, **_format_losses(say, *interop.all_routes))
-    return _wrap_table(table, finding, say("loss-note"), is_collapsed=len(table.rows) > MOST_OFFICES)
+    return _wrap_table(table, finding, say("loss-note"), is_collapsed=len(table.rows) > MAX_TABLE_OFFICES)
 
 
 def _format_losses(say: SectionLocalizer, *routes: RouteShown | PairShown) -> dict[str, str]:
@@ -198,7 +198,7 @@ def _format_losses(say: SectionLocalizer, *routes: RouteShown | PairShown) -> di
 
 def _build_pair_matrices(interop: InteropShown, say: SectionLocalizer) -> Iterator[Block]:
     """Yield four sender-by-receiver matrices: two of Cohen's kappa, one of coverage, and one of a specimen's loss."""
-    offices = interop.offices[:MOST_OFFICES]
+    offices = interop.offices[:MAX_TABLE_OFFICES]
     omitted_count = len(interop.offices) - len(offices)
     pairs = {(pair.sender, pair.receiver): pair for pair in interop.pairs}
 
@@ -266,12 +266,12 @@ def _build_label_conflict_table(interop: InteropShown, say: SectionLocalizer) ->
         say("labels"),
         interop.labels,
         meaning=lambda label: say(f"meaning-{label.meaning}"),
-        label=lambda label: quoted(label.label),
+        label=lambda label: cite_english_title(label.label),
         office=lambda label: label.where,
         mapped_to=lambda label: say(f"word-{label.word.lower()}"),
         in_this_run=lambda label: say("yes" if label.here else "no"),
         rests_on=lambda label: say(
-            "source", source=quoted(label.source), day=label.as_of, confidence=say(label.confidence)
+            "source", source=cite_english_title(label.source), day=label.as_of, confidence=say(label.confidence)
         ),
     )
     finding = say("labels-say", count=len(interop.labels), here=sum(label.here for label in interop.labels))

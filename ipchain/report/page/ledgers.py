@@ -8,7 +8,7 @@ from urllib.parse import quote
 from markupsafe import Markup
 
 from ipchain.answers.model import StepLine
-from ipchain.report.charts.lanes import Captions, lay_out
+from ipchain.report.charts.lanes import Captions, lay_out_lanes
 from ipchain.report.data.ledgers import FOLDER, LedgersData
 from ipchain.report.document.blocks import (
     Block,
@@ -21,22 +21,24 @@ from ipchain.report.document.blocks import (
     Paragraph,
     Span,
     add_notes,
-    badge,
+    build_badge,
 )
 from ipchain.report.folder import PAGE
 from ipchain.report.link_summary import LinkMeasured
 from ipchain.report.page import diagram, follows, must_hold, picture, registry, reproduce
-from ipchain.report.page.frame import PageSection, framed, rendered
-from ipchain.report.page.scenes import Told
+from ipchain.report.page.frame import PageSection, render_framed_page, render_template
+from ipchain.report.page.scenes import PictureSource
 from ipchain.report.page.sections import Reader
-from ipchain.report.page.verdict import answered, story, territorial
+from ipchain.report.page.verdict import build_answer_header, render_story, translate_territorial_note
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
 
 _TONES: Final = {"done": "good", "doubt": "wait", "refused": "stop", "open": "wait"}
 
 
-def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member", beside: str | None = PAGE) -> bytes:
+def render_ledgers_page(
+    data: LedgersData, language: Language, reader: Reader = "member", beside: str | None = PAGE
+) -> bytes:
     """Render the page in UTF-8. `beside` is the file name of each ledger's own page, or None if there are none."""
     say = SectionLocalizer(language, "ledgers")
     summary = data.summary
@@ -44,12 +46,16 @@ def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member
     answer = summary.answer
     assert answer is not None
 
-    header = answered(answer, data.first_sheet, summary.title, origin.scenario, say, territorial(summary.note, say))
-    first_screen = story(header, data.first_sheet, say, data.authors_language)
+    header = build_answer_header(
+        answer, data.first_sheet, summary.title, origin.scenario, say, translate_territorial_note(summary.note, say)
+    )
+    first_screen = render_story(header, data.first_sheet, say, data.authors_language)
     if data.picture and data.named and data.story:
-        first_screen = picture.drawn(Told(data.picture, data.named, data.story, answer), language) + first_screen
+        first_screen = (
+            picture.render_picture(PictureSource(data.picture, data.named, data.story, answer), language) + first_screen
+        )
 
-    return framed(
+    return render_framed_page(
         say,
         data.authors_language,
         header,
@@ -73,8 +79,8 @@ def _render_lanes(data: LedgersData, say: SectionLocalizer) -> Markup:
         title_of=lambda right: say("title-of", right=right),
         listed=say.list,
     )
-    lanes = {"drawing": lay_out(data, captions), "is_whole": data.is_drawn_whole, "is_open": data.picture is None}
-    return rendered("lanes.html.j2", say, data.authors_language, it=lanes)
+    lanes = {"drawing": lay_out_lanes(data, captions), "is_whole": data.is_drawn_whole, "is_open": data.picture is None}
+    return render_template("lanes.html.j2", say, data.authors_language, it=lanes)
 
 
 def _build_sections(
@@ -84,13 +90,13 @@ def _build_sections(
     summary = data.summary
     language = say.language
     ledger_names = [lane.name for lane in data.lanes]
-    fit_blocks = follows.blocks(summary.fits, SectionLocalizer(language, "follows"))
-    registry_blocks = registry.blocks(summary.registry, ledger_names, SectionLocalizer(language, "registry"))
-    check_blocks = must_hold.blocks(data.must_hold, SectionLocalizer(language, "must-hold"))
+    fit_blocks = follows.build_blocks(summary.fits, SectionLocalizer(language, "follows"))
+    registry_blocks = registry.build_blocks(summary.registry, ledger_names, SectionLocalizer(language, "registry"))
+    check_blocks = must_hold.build_blocks(data.must_hold, SectionLocalizer(language, "must-hold"))
     opens_checks = reader == "engineer" or summary.verdict != "holds"
     return (
-        diagram.section(data.diagram, language),
-        PageSection("steps", say("steps"), _steps(data, step_lines, say), is_open=reader == "member"),
+        diagram.build_section(data.diagram, language),
+        PageSection("steps", say("steps"), _build_step_blocks(data, step_lines, say), is_open=reader == "member"),
         PageSection("fit", say("follows.title"), fit_blocks, is_open=True),
         PageSection("registry", say("registry.title"), registry_blocks, is_open=True),
         PageSection("links", say("links"), _build_link_blocks(summary.links, say), is_open=reader == "researcher"),
@@ -100,7 +106,7 @@ def _build_sections(
     )
 
 
-def _steps(data: LedgersData, lines: Sequence[StepLine], say: SectionLocalizer) -> Iterator[Block]:
+def _build_step_blocks(data: LedgersData, lines: Sequence[StepLine], say: SectionLocalizer) -> Iterator[Block]:
     if not lines:
         return
     yield Finding(say("steps-finding", count=len(lines), refused=sum(line.tone == "refused" for line in lines)))
@@ -112,7 +118,7 @@ def _steps(data: LedgersData, lines: Sequence[StepLine], say: SectionLocalizer) 
         head_when=lambda index: Span(say.said(lines[index].when), "time"),
         head_what=lambda index: data.steps[index].say,
         head_where=lambda index: _format_direction(say, *data.steps[index].ledgers),
-        head_result=lambda index: badge(_TONES[lines[index].tone], Marked(say.said(data.steps[index].became))),
+        head_result=lambda index: build_badge(_TONES[lines[index].tone], Marked(say.said(data.steps[index].became))),
     )
 
 
@@ -200,7 +206,7 @@ def _build_ledger_blocks(data: LedgersData, ledger_page: str | None, say: Sectio
         head_ledger=lambda lane: link_to_ledger(lane.name),
         head_offices=lambda lane: say.list(map(say.said, lane.offices)),
         head_promise=lambda lane: lane.promise,
-        head_own_checks=lambda lane: badge(verdicts[lane.name], say(f"verdict.{verdicts[lane.name]}")),
+        head_own_checks=lambda lane: build_badge(verdicts[lane.name], say(f"verdict.{verdicts[lane.name]}")),
     )
     if ledger_page:
         yield Paragraph(say("own-pages"), "note")
@@ -208,5 +214,5 @@ def _build_ledger_blocks(data: LedgersData, ledger_page: str | None, say: Sectio
 
 def _build_reproduce_blocks(data: LedgersData, say: SectionLocalizer) -> Iterator[Block]:
     yield Finding(say("again-finding", seed=str(data.summary.made_from.seed)))
-    yield from reproduce.command(data.command, say)
+    yield from reproduce.build_command_blocks(data.command, say)
     yield Facts([(say("reproduce.trace"), Code(data.summary.trace_sha256, "hash"))], "rows")

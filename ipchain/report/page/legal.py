@@ -23,21 +23,21 @@ from ipchain.report.document.blocks import (
     Paragraph,
     Table,
     add_notes,
-    badge,
+    build_badge,
 )
-from ipchain.report.page.words import quoted
+from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.rights.legal_effect import ENDS, FLAWS, standing_of
+from ipchain.rights.legal_effect import END_REASONS, FLAWS, classify_standing
 from ipchain.rights.legal_profile import Term
-from ipchain.scenario.reading.figures import term_text
-from ipchain.scenario.yaml.values import legal_term
+from ipchain.scenario.reading.figures import format_legal_term
+from ipchain.scenario.yaml.values import parse_legal_term
 from ipchain.sentences.citation import with_article
 from ipchain.sentences.localized import LocalizedText
 
-MOST_ROWS: Final = 60
+MAX_TABLE_ROWS: Final = 60
 """The page shows at most this many rows of a table; `data/dossier.json` has all."""
 
-ANSWERS: Final = {
+EFFECT_STYLES: Final = {
     "yes": ("has-effect", "good"),
     "no": ("no-effect", "none"),
     "unknown": ("unknown-effect", "not-tested"),
@@ -56,7 +56,7 @@ _EXTENSION_REASONS: Final = frozenset(
 """The reasons that lie in the office's own answer to an extension, so that the route does not matter."""
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if the run has no act, deal, claim, coexisting marks or opposition."""
     legal = run.legal
     if legal is None:
@@ -73,7 +73,7 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     yield Paragraph(say("says"), "note")
 
     for number, act in enumerate(acts, 1):
-        yield _act(act, f"legal-act-{number}", say, is_open=act is narrowest_act)
+        yield _build_act_details(act, f"legal-act-{number}", say, is_open=act is narrowest_act)
     if legal.left_out:
         yield Paragraph(say("acts-left-out", count=legal.left_out), "note")
     if legal.deals:
@@ -119,7 +119,7 @@ def _compute_reach(act: ActShown) -> Fraction:
     return Fraction(len(act.has), len(act.rows))
 
 
-def _act(act: ActShown, anchor: str, say: SectionLocalizer, *, is_open: bool) -> Details:
+def _build_act_details(act: ActShown, anchor: str, say: SectionLocalizer, *, is_open: bool) -> Details:
     """Build the collapsible table of an act's effect at each office."""
 
     def name_offices(has_effect: str) -> str:
@@ -140,20 +140,20 @@ def _act(act: ActShown, anchor: str, say: SectionLocalizer, *, is_open: bool) ->
         act.rows,
         attributes=lambda _: {"class": "told"},
         head_office=lambda row: say("office-code", office=say.office(row.office), code=row.office),
-        head_effect=lambda row: (badge(*answer_of(act, row, say)), say.doubt(confidence_of(row))),
+        head_effect=lambda row: (build_badge(*describe_effect(act, row, say)), say.doubt(find_weakest_confidence(row))),
         head_since=lambda row: say("no-day") if row.since is None else say.date(row.since),
         head_gap=lambda row: _format_gap(row, say),
         head_why=lambda row: add_notes(
-            _reason(row, say),
+            _explain_effect(row, say),
             row.effect and say("class-is", kind=_format_legal_value(row.effect, say)),
             *_describe_grounds(row, say),
         ),
     )
-    facts = Paragraph(say.sentences(*_facts(act, say)), "note")
+    facts = Paragraph(say.sentences(*_list_act_facts(act, say)), "note")
     return Details(add_notes(act.say, reach_summary), (facts, table), "inner on-paper", is_open, summary_id=anchor)
 
 
-def _facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
+def _list_act_facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
     office = say.office(act.recorded_at)
     if act.verb == "extend":
         yield say("asked-for", office=office, day=say.date(act.contract_on))
@@ -173,13 +173,13 @@ def _facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
         yield say("collides", steps=say.list(act.conflicts))
 
 
-def confidence_of(row: EffectRow) -> str:
+def find_weakest_confidence(row: EffectRow) -> str:
     """Return the weakest confidence among the legal grounds of an effect."""
     levels = {ground.confidence for ground in row.grounds}
     return next((level for level in ("unverified", "inferred", "secondary") if level in levels), "verified")
 
 
-def answer_of(act: ActShown, row: EffectRow, say: SectionLocalizer) -> tuple[str, str]:
+def describe_effect(act: ActShown, row: EffectRow, say: SectionLocalizer) -> tuple[str, str]:
     """Return the tone and the label of the act's effect at one office.
 
     An act that was signed with a stolen key is never shown as safe.
@@ -187,11 +187,11 @@ def answer_of(act: ActShown, row: EffectRow, say: SectionLocalizer) -> tuple[str
     if act.contestable and row.has_effect == "yes":
         return "wait", say("legal.contestable-effect")
 
-    standing = standing_of(row.has_effect, row.reason)
+    standing = classify_standing(row.has_effect, row.reason)
     if standing in {"ended", "contested"}:
         tone = "stop" if standing == "ended" else "wait"
         return tone, say(f"legal.{standing}-effect")
-    key, tone = ANSWERS[row.has_effect]
+    key, tone = EFFECT_STYLES[row.has_effect]
     return tone, say(f"legal.{key}")
 
 
@@ -203,7 +203,7 @@ def _format_gap(row: EffectRow, say: SectionLocalizer) -> str:
     return say("days-and-time", days=row.gap_days, time=say.length(row.held_us))
 
 
-def _reason(row: EffectRow, say: SectionLocalizer) -> str:
+def _explain_effect(row: EffectRow, say: SectionLocalizer) -> str:
     """Explain why the act has or lacks effect at this office, and by which route it reached the office."""
     facts = dict(row.facts)
     if "term" in facts:
@@ -216,7 +216,7 @@ def _reason(row: EffectRow, say: SectionLocalizer) -> str:
         facts.pop("refusal", None)
     reason = say(row.reason, **facts)
 
-    if row.reason in {*_EXTENSION_REASONS, *ENDS, *FLAWS} or row.route == "own":
+    if row.reason in {*_EXTENSION_REASONS, *END_REASONS, *FLAWS} or row.route == "own":
         return reason
     if row.route == "elsewhere":
         return say.sentences(say("entered-elsewhere"), reason)
@@ -227,16 +227,16 @@ def _reason(row: EffectRow, say: SectionLocalizer) -> str:
 
 def _describe_grounds(row: EffectRow, say: SectionLocalizer) -> list[str]:
     """Describe the facts in the office's data file on which the effect rests. A forged or ended entry needs none."""
-    if not row.grounds and row.reason not in {*ENDS, *FLAWS}:
+    if not row.grounds and row.reason not in {*END_REASONS, *FLAWS}:
         return [say("no-leaf")]
     return [_describe_ground(ground, say) for ground in row.grounds]
 
 
 def _describe_ground(ground: GroundShown, say: SectionLocalizer) -> str:
-    key = leaf_key(ground.leaf)
+    key = build_leaf_key(ground.leaf)
     # The value "none" means "no opposition" for this leaf, but "no effect of an entry" for others.
     is_unopposable = key == "leaf-opposition-mode" and ground.value == "none"
-    source: str = quoted(with_article(ground.source, ground.article))
+    source: str = cite_english_title(with_article(ground.source, ground.article))
     if ground.borrowed_from:
         source = say("citation.of-other-kind", source=source, kind=ground.borrowed_from)
     return say(
@@ -249,7 +249,7 @@ def _describe_ground(ground: GroundShown, say: SectionLocalizer) -> str:
     )
 
 
-def leaf_key(path: str) -> str:
+def build_leaf_key(path: str) -> str:
     """Return the sentence key that names a leaf of an office's data file. The key omits the kind of right."""
     parts = path.replace("_", "-").split(".")
     if parts[0] == "registers":
@@ -262,8 +262,8 @@ def _format_legal_value(value: str, say: SectionLocalizer) -> str:
     key = value.replace("_", "-") or "no-class"
     if say.has(key):
         return say(key)
-    term = legal_term(value)
-    return say.units(term_text(term)) if isinstance(term, Term) else value
+    term = parse_legal_term(value)
+    return say.units(format_legal_term(term)) if isinstance(term, Term) else value
 
 
 # ---- the other tables ---------------------------------------------------------------------------
@@ -286,7 +286,7 @@ def _build_deal_blocks(legal: LegalShown, say: SectionLocalizer) -> Iterator[Blo
         say("deals"),
         legal.deals,
         head_deal=lambda deal: AuthorText(deal.deal),
-        head_ending=lambda deal: badge(ENDING_TONES[deal.ending], say(deal.ending)),
+        head_ending=lambda deal: build_badge(ENDING_TONES[deal.ending], say(deal.ending)),
         head_steps=lambda deal: add_notes("", *(describe_step(*step) for step in deal.steps)),
     )
     yield Paragraph(say("deals-note"), "note")
@@ -298,7 +298,7 @@ def _wrap_table(table: Table, finding: str, note: str, say: SectionLocalizer) ->
     The first cell of each row is a name that the scenario's author chose.
     """
     rows = []
-    for name, *cells in table.rows[:MOST_ROWS]:
+    for name, *cells in table.rows[:MAX_TABLE_ROWS]:
         rows.append((AuthorText(str(name)), *(Marked(str(cell)) for cell in cells)))
     if omitted_count := len(table.rows) - len(rows):
         note = say.sentences(note, say("page.more-left-out", count=omitted_count, file="data/dossier.json"))

@@ -7,10 +7,10 @@ from collections.abc import Mapping, Sequence
 from itertools import combinations
 from typing import Final
 
-from ipchain.report.charts.office_map import CODED
+from ipchain.report.charts.office_map import MAX_OFFICES_WITH_CODES
 from ipchain.report.charts.svg import XY
-from ipchain.report.data.picture import ALL_LINES, Scene
-from ipchain.report.data.tracks import change_at
+from ipchain.report.data.picture import MAX_FULL_MESH_OFFICES, Scene
+from ipchain.report.data.tracks import find_change_at
 from ipchain.report.page.scenes import Scenes
 from ipchain.report.timeline.conditions import Pair
 
@@ -50,9 +50,9 @@ def _choose_healthy_links(scene: Scene, scenes: Scenes, offices: Sequence[str]) 
             links[pair] = "up" if is_within_ledger else "between"
         return links
 
-    if len(offices) <= ALL_LINES:
+    if len(offices) <= MAX_FULL_MESH_OFFICES:
         return dict.fromkeys(combinations(offices, 2), "up")
-    if len(offices) > CODED:
+    if len(offices) > MAX_OFFICES_WITH_CODES:
         return {}
     hub, spokes = _choose_star(scene, scenes)
     return {(min(office, hub), max(office, hub)): "up" for office in spokes if office != hub}
@@ -79,7 +79,7 @@ def _drop_links_across_fork(links: Mapping[Pair, str], scene: Scene, scenes: Sce
     """Drop the links between offices that are on different branches of a forked ledger."""
     branches = {}
     for office, track in scenes.subject.tracks.items():
-        change = change_at(track, scene.when)
+        change = find_change_at(track, scene.when)
         if change is not None and change.code != "whole":
             branches[office] = change.code
 

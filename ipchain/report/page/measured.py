@@ -7,9 +7,9 @@ from typing import Final
 from ipchain.report.data.measured import Metric
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Bullets, Code, Content, Facts, Finding, Heading, Paragraph, add_notes
-from ipchain.report.page.words import quoted
+from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.scenario.sections.metric_words import METRICS, PAID
+from ipchain.scenario.sections.metric_words import METRICS, OFFICE_COST_METRICS
 
 STATS: Final = ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
 """The statistics that have a name in the catalogue."""
@@ -18,7 +18,7 @@ _UNIT_KEYS: Final = {"us": "time", "entries/s": "per-second"}
 """The sentence keys of those units whose key differs from their code."""
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks. Every metric is listed, even one without samples."""
     yield Finding(say("lead"))
     yield Heading(say("facts"))
@@ -29,7 +29,7 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         "metrics",
         say("caption"),
         run.measured.metrics,
-        head_metric=lambda metric: _name(metric, say),
+        head_metric=lambda metric: _name_metric(metric, say),
         head_figures=lambda metric: _list_statistics(metric, say),
         head_samples=lambda metric: say.number(metric.samples),
         head_definition=lambda metric: metric.definition,
@@ -69,7 +69,7 @@ def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str
         say("reviews", office=say.office(office), length=say.length(length)) for office, length in assumed.reviewed
     )
     yield say("fact-review"), review_times or say("no-review")
-    yield say("fact-paper"), quoted(assumed.paper)
+    yield say("fact-paper"), cite_english_title(assumed.paper)
 
 
 def _describe_network(run: RunData, say: SectionLocalizer) -> Iterator[str]:
@@ -97,7 +97,7 @@ def _describe_network(run: RunData, say: SectionLocalizer) -> Iterator[str]:
         yield say("processing", length=say.length(assumed.processing_us))
 
 
-def _name(metric: Metric, say: SectionLocalizer) -> Content:
+def _name_metric(metric: Metric, say: SectionLocalizer) -> Content:
     """Show a metric's name, and below it its unit and code. A plugin's metric has no translated name."""
     key = f"unit-{_UNIT_KEYS.get(metric.unit, metric.unit)}"
     unit = say(key) if say.has(key) else metric.unit
@@ -114,7 +114,7 @@ def _list_statistics(metric: Metric, say: SectionLocalizer) -> Content:
     def format_value(value: float) -> str:
         if metric.unit == "us":
             return say.length(int(value))
-        if metric.name in PAID:
+        if metric.name in OFFICE_COST_METRICS:
             return say.size(value)
         return say.share(value) if metric.unit == "share" else say.number(value)
 

@@ -5,7 +5,7 @@ from typing import Any, Final
 
 from markupsafe import Markup
 
-from ipchain.report.data.localized import authors_text
+from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.document.blocks import (
     AuthorText,
@@ -19,10 +19,10 @@ from ipchain.report.document.blocks import (
     Span,
     Table,
     add_notes,
-    badge,
+    build_badge,
 )
 from ipchain.report.page.failure_summary import format_check_anchor
-from ipchain.report.page.verdict import counted
+from ipchain.report.page.verdict import summarise_checks
 from ipchain.report.page.writer import SectionLocalizer
 
 _MAX_EVIDENCE_EVENTS: Final = 6
@@ -33,12 +33,12 @@ _FILTER_BUTTONS: Final = Markup(
 )
 
 
-def blocks(held: MustHold, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(held: MustHold, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the scenario's expectations in file order, then the built-in guarantees.
 
     The guarantees start collapsed unless one needs attention.
     """
-    yield Finding(counted(held, say))
+    yield Finding(summarise_checks(held, say))
     yield Paragraph(say("lead"), "note")
     yield _FILTER_BUTTONS.format(say("show-all"), say("show-attention"))
     if held.expectations:
@@ -73,9 +73,11 @@ def _build_check_table(
         attributes=lambda check: {"id": format_check_anchor(results, check), "data-tone": check.verdict},
         head_check=lambda check: add_notes(Code(check.id), check.workstream and say(check.workstream)),
         head_verdict=lambda check: add_notes(
-            badge(check.verdict, say(check.verdict)), "" if check.needed else say("wish")
+            build_badge(check.verdict, say(check.verdict)), "" if check.needed else say("wish")
         ),
-        head_required=lambda check: add_notes(check.required, check.why and (say("why"), " ", authors_text(check.why))),
+        head_required=lambda check: add_notes(
+            check.required, check.why and (say("why"), " ", wrap_author_text(check.why))
+        ),
         head_observed=lambda check: check.observed,
         head_evidence=lambda check: tuple(_describe_evidence(check, say)),
     )

@@ -12,16 +12,21 @@ from markupsafe import Markup
 from msgspec import Struct
 
 from ipchain.report.charts import office_map
-from ipchain.report.charts.office_map import CODED, FEW, NAMED, WIDTH
-from ipchain.report.charts.svg import XY, fitted, width_of
+from ipchain.report.charts.office_map import (
+    MAX_OFFICES_ON_SMALL_MAP,
+    MAX_OFFICES_WITH_CODES,
+    MAX_OFFICES_WITH_LABELS,
+    WIDTH,
+)
+from ipchain.report.charts.svg import XY, estimate_text_width, truncate_to_fit
 from ipchain.report.data.picture import Scene
 from ipchain.report.data.tracks import When
 from ipchain.report.page.bar_axis import choose_text_anchor
-from ipchain.report.page.bars import Bars, bars_of
-from ipchain.report.page.frame import rendered
+from ipchain.report.page.bars import Bars, build_bars
+from ipchain.report.page.frame import render_template
 from ipchain.report.page.map_links import classify_links
-from ipchain.report.page.scenes import Caption, Look, Scenes, Told
-from ipchain.sentences.catalogue import Language, language_tag
+from ipchain.report.page.scenes import Caption, Look, PictureSource, Scenes
+from ipchain.sentences.catalogue import Language, get_language_tag
 from ipchain.sentences.visible_text import escape_controls
 
 # The assets of a report's first screen.
@@ -35,7 +40,7 @@ _DESKTOP_SCALE: Final = (0.88, 0.88)
 _PHONE_SCALE: Final = (0.47, 0.64)
 
 
-class Office(Struct, frozen=True):
+class MapOffice(Struct, frozen=True):
     """An office on the map. `point` is in per cent; `label` places its name on a desktop, and `narrow` on a phone."""
 
     code: str
@@ -45,7 +50,7 @@ class Office(Struct, frozen=True):
     narrow: office_map.Label | None
 
 
-class Still(Struct, frozen=True):
+class SceneFrame(Struct, frozen=True):
     """The picture in one scene.
 
     `x` is the scene's position on the axis. `offices` has each office's style, sign and label, and `lines` the CSS
@@ -69,9 +74,9 @@ class Drawing(Struct, frozen=True):
     bars: Bars
     layout: office_map.Layout | None
     size: str
-    offices: tuple[Office, ...]
+    offices: tuple[MapOffice, ...]
     lines: tuple[tuple[str, XY | None], ...]
-    stills: tuple[Still, ...]
+    stills: tuple[SceneFrame, ...]
     opening: int
 
     @property
@@ -87,50 +92,50 @@ class Drawing(Struct, frozen=True):
             scenes.append([still.x, escape_controls(still.caption.row), indexes])
 
         axis = self.bars.axis
-        moments = [[*as_numbers(when), x] for when, x in zip(axis.moments, axis.xs, strict=False)]
+        moments = [[*encode_moment(when), x] for when, x in zip(axis.moments, axis.xs, strict=False)]
         return json.dumps([moments, list(look_indexes), scenes], ensure_ascii=False, separators=(",", ":"))
 
 
-def as_numbers(when: When) -> tuple[int, int]:
+def encode_moment(when: When) -> tuple[int, int]:
     """Encode a moment for the script, as the ordinal of its day and the milliseconds since the start of the run."""
     day, time_us = when
     return day.toordinal(), time_us // 1000
 
 
-def drawn(source: Told, language: Language, *, with_land: bool = True) -> Markup:
+def render_picture(source: PictureSource, language: Language, *, with_land: bool = True) -> Markup:
     """Render the picture. Without `with_land`, the page that shows it must include `land.html.j2` itself."""
     scenes = Scenes(source, language)
-    content = drawing(scenes)
+    content = build_drawing(scenes)
 
     lands = {}
     if content.layout is not None and with_land:
-        lands[content.layout.stride] = office_map.land(content.layout.stride)
+        lands[content.layout.stride] = office_map.build_land_path(content.layout.stride)
 
-    return rendered(
+    return render_template(
         "picture.html.j2",
         scenes.say,
         source.head.language,
         it=content,
         lands=lands,
         anchor=choose_text_anchor,
-        as_numbers=as_numbers,
-        language=language_tag(language),
+        as_numbers=encode_moment,
+        language=get_language_tag(language),
     )
 
 
-def drawing(scenes: Scenes) -> Drawing:
+def build_drawing(scenes: Scenes) -> Drawing:
     """Compute the bars, the map, and what the map shows in each scene."""
     picture = scenes.picture
-    bars = bars_of(scenes)
+    bars = build_bars(scenes)
     office_count = len(scenes.offices)
     has_map = office_count > 1 or bool(picture.conditions)
-    layout = office_map.layout(picture.places) if has_map else None
+    layout = office_map.lay_out_map(picture.places) if has_map else None
     points = {} if layout is None else layout.points
 
     links_by_scene = [classify_links(scene, scenes, points) for scene in picture.scenes]
     all_links = sorted({pair for links in links_by_scene for pair in links})
     stills = tuple(
-        Still(
+        SceneFrame(
             time=_format_scene_time(scene, scenes),
             caption=scenes.caption(scene),
             x=bars.axis.x(scene.when),
@@ -141,12 +146,12 @@ def drawing(scenes: Scenes) -> Drawing:
     )
 
     # Only on a map of few offices do links avoid offices, labels avoid links, and cut links get a cross.
-    has_few_offices = office_count <= FEW
+    has_few_offices = office_count <= MAX_OFFICES_ON_SMALL_MAP
     obstacles = points.values() if has_few_offices else ()
     paths = []
     link_points: list[XY] = []
     for pair in all_links:
-        path, path_points = office_map.arc(points[pair[0]], points[pair[1]], obstacles)
+        path, path_points = office_map.build_arc(points[pair[0]], points[pair[1]], obstacles)
         cross = None
         if has_few_offices and layout is not None:
             link_points.extend(path_points)
@@ -173,11 +178,11 @@ def _format_scene_time(scene: Scene, scenes: Scenes) -> str:
 
 def _classify_map_size(office_count: int) -> str:
     """Return the CSS class of a map with this many offices."""
-    if office_count <= FEW:
+    if office_count <= MAX_OFFICES_ON_SMALL_MAP:
         return "few"
-    if office_count <= NAMED:
+    if office_count <= MAX_OFFICES_WITH_LABELS:
         return "named"
-    if office_count <= CODED:
+    if office_count <= MAX_OFFICES_WITH_CODES:
         return "coded"
     return "many"
 
@@ -190,10 +195,10 @@ def _to_per_cent(point: XY, layout: office_map.Layout) -> XY:
 def _describe_office(office: str, scene: Scene, scenes: Scenes) -> tuple[str, str, str]:
     """Return an office's style, sign and label on the map. A crowded map has room only for the style."""
     look = scenes.look(office, scene.when)
-    if len(scenes.offices) > NAMED:
+    if len(scenes.offices) > MAX_OFFICES_WITH_LABELS:
         return look.style, "", ""
     label = escape_controls(_choose_label(office, look, scene, scenes))
-    return look.style, escape_controls(look.sign), fitted(label, _MAX_LABEL_WIDTH, 12)
+    return look.style, escape_controls(look.sign), truncate_to_fit(label, _MAX_LABEL_WIDTH, 12)
 
 
 def _choose_label(office: str, look: Look, scene: Scene, scenes: Scenes) -> str:
@@ -204,7 +209,7 @@ def _choose_label(office: str, look: Look, scene: Scene, scenes: Scenes) -> str:
     say = scenes.say
     kind = scenes.subject.kind
     condition = scenes.condition(office, scene.when)
-    if len(scenes.offices) > FEW:
+    if len(scenes.offices) > MAX_OFFICES_ON_SMALL_MAP:
         return say(condition) if condition else ""
     if kind in {"ledger", "owner"} and condition != "troubled":
         return look.word
@@ -219,24 +224,28 @@ def _choose_label(office: str, look: Look, scene: Scene, scenes: Scenes) -> str:
 
 
 def _place_offices(
-    layout: office_map.Layout, stills: Sequence[Still], link_points: Sequence[XY], scenes: Scenes
-) -> Iterator[Office]:
+    layout: office_map.Layout, stills: Sequence[SceneFrame], link_points: Sequence[XY], scenes: Scenes
+) -> Iterator[MapOffice]:
     """Place the offices and their labels. A desktop label needs room for the office's widest text in any scene."""
-    names = {code: fitted(escape_controls(scenes.say.office(code)), _MAX_LABEL_WIDTH, 13) for code in layout.points}
-    name_widths = {code: width_of(name, 13) for code, name in names.items()}
+    names = {
+        code: truncate_to_fit(escape_controls(scenes.say.office(code)), _MAX_LABEL_WIDTH, 13) for code in layout.points
+    }
+    name_widths = {code: estimate_text_width(name, 13) for code, name in names.items()}
     full_widths = {}
     for index, code in enumerate(names):
         labels = [still.offices[index][2] for still in stills]
-        full_widths[code] = max(name_widths[code], *(width_of(label, 12) for label in labels))
+        full_widths[code] = max(name_widths[code], *(estimate_text_width(label, 12) for label in labels))
 
     def place_labels(widths: Mapping[str, float], height: int, scale: XY) -> dict[str, office_map.Label]:
         scale_x, scale_y = scale
         scaled_offices = {code: (x * scale_x, y * scale_y) for code, (x, y) in layout.points.items()}
         scaled_links = [(x * scale_x, y * scale_y) for x, y in link_points]
         map_size = (WIDTH * scale_x, layout.height * scale_y)
-        return office_map.labels(scaled_offices, widths, height, map_size, scaled_links)
+        return office_map.choose_label_positions(scaled_offices, widths, height, map_size, scaled_links)
 
-    desktop_labels = place_labels(full_widths, 30, _DESKTOP_SCALE) if len(names) <= NAMED else {}
-    phone_labels = place_labels(name_widths, 16, _PHONE_SCALE) if len(names) <= FEW else {}
+    desktop_labels = place_labels(full_widths, 30, _DESKTOP_SCALE) if len(names) <= MAX_OFFICES_WITH_LABELS else {}
+    phone_labels = place_labels(name_widths, 16, _PHONE_SCALE) if len(names) <= MAX_OFFICES_ON_SMALL_MAP else {}
     for code, point in layout.points.items():
-        yield Office(code, names[code], _to_per_cent(point, layout), desktop_labels.get(code), phone_labels.get(code))
+        yield MapOffice(
+            code, names[code], _to_per_cent(point, layout), desktop_labels.get(code), phone_labels.get(code)
+        )

@@ -5,23 +5,23 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.governance.constitution import KINDS
-from ipchain.report.charts.power import OfficePower, power_bars
-from ipchain.report.charts.share_bar import Portion, share_bar
+from ipchain.report.charts.power import OfficePower, draw_power_bars
+from ipchain.report.charts.share_bar import Portion, draw_share_bar
 from ipchain.report.data.power import Body, Enough, PowerShown, Ratio, Shared, Turn, WeakSpots
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Bullets, Details, Finding, Heading, Paragraph, Table
 from ipchain.report.page.writer import SectionLocalizer
 
-MOST_LINES: Final = 12
+MAX_NAMED_LINKS: Final = 12
 """At most this many links of a cut through the network are named; the rest are only counted."""
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none for a run stored by a version that did not measure power."""
     power = run.power
     if power is None:
         return
-    yield Finding(who_blocks(power, say))
+    yield Finding(describe_veto_players(power, say))
     yield Heading(say("enough"))
     yield _build_threshold_table(power.enough, say)
 
@@ -39,7 +39,7 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         yield from _describe_concentration(distribution, say)
 
 
-def who_blocks(power: PowerShown, say: SectionLocalizer) -> str:
+def describe_veto_players(power: PowerShown, say: SectionLocalizer) -> str:
     """Say in one sentence who could have blocked a decision alone."""
     members = power.enough.voters
     if not power.knows_blockers:
@@ -98,7 +98,7 @@ def _describe_power_indices(body: Body, turn: Turn, anchor: str, title: str, say
         bars.append(OfficePower(name, *(Fraction(ratio.value) for ratio in charted_ratios)))
         ratios = [_format_ratio(ratio, say) for ratio in (*charted_ratios, member.prevent, member.initiate)]
         rows.append((name, *map(say.number, member.votes), *ratios))
-    yield power_bars(anchor, say("bars"), bars, say)
+    yield draw_power_bars(anchor, say("bars"), bars, say)
 
     vote_headings = body.chambers if len(body.chambers) > 1 else (say("votes"),)
     head = (
@@ -150,8 +150,8 @@ def _describe_weak_points(weak_points: WeakSpots, members: int, say: SectionLoca
         yield say("weak-lines-unknown")
     else:
         count = len(weak_points.cut)
-        links = say.list("\N{EN DASH}".join(link) for link in weak_points.cut[:MOST_LINES])
-        is_complete = count <= MOST_LINES
+        links = say.list("\N{EN DASH}".join(link) for link in weak_points.cut[:MAX_NAMED_LINKS])
+        is_complete = count <= MAX_NAMED_LINKS
         yield say(
             "weak-lines" if is_complete else "weak-lines-such-as", count=count, all=weak_points.lines, lines=links
         )
@@ -161,7 +161,7 @@ def _describe_concentration(distribution: Shared, say: SectionLocalizer) -> Iter
     """Show how the votes, the blocks or the time as leader were distributed among the offices."""
     format_amount = say.length if distribution.what == "leading" else say.number
     portions = [Portion(say.office(office), amount, format_amount(amount)) for office, amount in distribution.amounts]
-    chart = share_bar(f"shared-{distribution.what}", say(f"shared-{distribution.what}"), portions, say)
+    chart = draw_share_bar(f"shared-{distribution.what}", say(f"shared-{distribution.what}"), portions, say)
     rows = (
         (say("nakamoto-half"), say.number(distribution.nakamoto_half), say("nakamoto-means")),
         (say("nakamoto-third"), say.number(distribution.nakamoto_third), say("third-means")),

@@ -14,7 +14,7 @@ from ipchain.report.registry_summary import KeyRevoked, RegistryMeasured
 MOST_HOLDERS_SHOWN: Final = 200
 
 
-def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if the run has no registry."""
     if registry is None:
         return
@@ -29,7 +29,7 @@ def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: Secti
         yield Heading(say("revocations"))
         yield Table((say("head-key"), say("head-revoked"), *ledgers), rows, "revocations", say("revocations"))
     if registry.holders:
-        yield from _holders(registry, ledgers, say)
+        yield from _build_holder_blocks(registry, ledgers, say)
 
     yield Heading(say("offices"))
     yield Table(
@@ -52,7 +52,7 @@ def _describe_revocation_delay(key: KeyRevoked, ledger: str, say: SectionLocaliz
     )
 
 
-def _holders(registry: RegistryMeasured, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
+def _build_holder_blocks(registry: RegistryMeasured, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
     """Show the identifier that each ledger gives each spelling, and the precision and recall of this matching."""
 
     def shorten(identifier: str | None) -> str:

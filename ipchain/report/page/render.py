@@ -8,8 +8,8 @@ from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Finding
 from ipchain.report.page import diagram, picture, verdict
 from ipchain.report.page.failure_summary import summarise_failures
-from ipchain.report.page.frame import PageSection, Top, framed, rendered
-from ipchain.report.page.scenes import Told
+from ipchain.report.page.frame import PageHeader, PageSection, render_framed_page, render_template
+from ipchain.report.page.scenes import PictureSource
 from ipchain.report.page.sections import SECTIONS, SECTIONS_FOR, Reader
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
@@ -18,11 +18,11 @@ _SINGLE_LEDGER_SECTIONS = frozenset({"story", "legal", "rights"})
 """The sections that assume a single ledger. After a fork, they begin with a warning."""
 
 
-def page(run: RunData, language: Language, reader: Reader = "member") -> bytes:
+def render_run_page(run: RunData, language: Language, reader: Reader = "member") -> bytes:
     """Render the page in UTF-8. Every reader gets the same first screen; `SECTIONS_FOR` says what follows."""
     say = SectionLocalizer(language, "page")
     head = run.head
-    header = verdict.top(run, SectionLocalizer(language, "verdict", head))
+    header = verdict.build_header(run, SectionLocalizer(language, "verdict", head))
     other_readers = "" if reader == "researcher" else say("other-readers")
 
     scripts: list[str] = []
@@ -31,7 +31,7 @@ def page(run: RunData, language: Language, reader: Reader = "member") -> bytes:
     if "space-time" in SECTIONS_FOR[reader] and run.messages is not None:
         scripts.append("page/assets/space_time.js")
 
-    return framed(
+    return render_framed_page(
         say,
         head.language,
         header,
@@ -46,22 +46,22 @@ def page(run: RunData, language: Language, reader: Reader = "member") -> bytes:
     )
 
 
-def _render_first_screen(run: RunData, header: Top, language: Language) -> Markup:
+def _render_first_screen(run: RunData, header: PageHeader, language: Language) -> Markup:
     """Render what follows the header: the picture, the story, and what went wrong."""
     picture_html = Markup()
     if run.picture is not None:
-        picture_html = picture.drawn(Told(run.picture, run.head, run.story, run.answer), language)
+        picture_html = picture.render_picture(PictureSource(run.picture, run.head, run.story, run.answer), language)
 
     say = SectionLocalizer(language, "verdict", run.head)
     authors_language = run.head.language
-    story_html = verdict.story(header, run.first_sheet, say, authors_language)
-    failures_html = rendered("verdict.html.j2", say, authors_language, it=summarise_failures(run, say))
+    story_html = verdict.render_story(header, run.first_sheet, say, authors_language)
+    failures_html = render_template("verdict.html.j2", say, authors_language, it=summarise_failures(run, say))
     return picture_html + story_html + failures_html
 
 
 def _build_sections(run: RunData, language: Language, reader: Reader) -> Iterator[PageSection]:
     is_split = run.answer is not None and run.answer.register == "split"
-    yield diagram.section(run.diagram, language)
+    yield diagram.build_section(run.diagram, language)
     for name, initial_state in SECTIONS_FOR[reader].items():
         say = SectionLocalizer(language, name, run.head)
         blocks = list(SECTIONS[name](run, say))

@@ -7,7 +7,7 @@ from ipchain.report.document.blocks import Block, Code, Command, Facts, Finding,
 from ipchain.report.page.writer import SectionLocalizer
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks. A live run is never the same twice, so no hash of its trace is shown."""
     provenance = run.reproduce
     head = run.head
@@ -29,7 +29,7 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     )
 
     yield Finding(say("lead-live" if head.live else "lead"))
-    yield from command(provenance.command, say)
+    yield from build_command_blocks(provenance.command, say)
     yield Heading(say("hashes"))
     yield Facts([(name, Code(digest, "hash")) for name, digest in hashes], "rows")
     yield Heading(say("cite"))
@@ -38,7 +38,7 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     yield Facts(files, "rows")
 
 
-def command(text: str, say: SectionLocalizer) -> Iterator[Block]:
+def build_command_blocks(text: str, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the command that repeats the run, under its heading."""
     yield Heading(say("reproduce.command"), "reproduce-command")
     yield Command(text, "reproduce-command")

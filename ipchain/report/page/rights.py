@@ -21,20 +21,20 @@ from ipchain.report.document.blocks import (
     Span,
     Table,
     add_notes,
-    badge,
+    build_badge,
 )
-from ipchain.report.page.story import doubted_steps, outcome_of
-from ipchain.report.page.words import facts_of
+from ipchain.report.page.story import classify_outcome, find_unverified_refusals
+from ipchain.report.page.words import find_placeholders
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.sentences.translation import translated_message
+from ipchain.sentences.translation import translate_message
 
 _HISTORY_COLUMNS: Final = ("time", "office", "did", "result", "status", "position", "category")
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if no step names a right."""
     rights = run.rights
-    unverified_refusals = doubted_steps(run.answer)
+    unverified_refusals = find_unverified_refusals(run.answer)
     if not rights.lives:
         return
     yield Finding(_summarise_owners(rights.lives, rights.left_out, say))
@@ -106,7 +106,7 @@ def _build_history_table(
             rows.append(_build_entry_row(event, unverified_refusals, say))
         else:
             rows.append(_build_request_row(event, say))
-        _, tone = outcome_of(event.outcome)
+        _, tone = classify_outcome(event.outcome)
         row_attributes.append({"class": f"row-{tone}"})
 
     head = [say(f"head-{column}") for column in _HISTORY_COLUMNS]
@@ -123,7 +123,7 @@ def _rank_by_time(event: Entered | Waiting) -> tuple[int, ...]:
 def _build_entry_row(entry: Entered, unverified_refusals: frozenset[str], say: SectionLocalizer) -> Sequence[Content]:
     details = entry.details
     action = say.sentences(
-        action_said(entry.verb, details, say),
+        describe_action(entry.verb, details, say),
         say("with-confidential", offices=say.offices(details.readers)) if details.readers else "",
         say("signed-by-thief") if entry.contestable else "",
     )
@@ -131,14 +131,14 @@ def _build_entry_row(entry: Entered, unverified_refusals: frozenset[str], say: S
         action = say("attempt", did=action)
     grounds = (say("grounds"), " ", _translate_grounds(details.grounds, say)) if details.grounds else ""
 
-    key, tone = outcome_of(entry.outcome)
+    key, tone = classify_outcome(entry.outcome)
     unverified_mark = say.doubt("unverified" if entry.step in unverified_refusals else "")
     legal_date = say.date(entry.legal_date) if entry.legal_date else ""
     return (
         _build_time_cell(legal_date, say.moment(entry.at_us)),
         say.office(entry.office),
         add_notes(action, grounds),
-        add_notes((badge(tone, say(key)), unverified_mark), entry.reason_said),
+        add_notes((build_badge(tone, say(key)), unverified_mark), entry.reason_said),
         say.status(entry.after),
         say("position", height=entry.height, index=entry.index + 1),
         entry.category and Data(f"{entry.standard} {entry.category}"),
@@ -147,14 +147,14 @@ def _build_entry_row(entry: Entered, unverified_refusals: frozenset[str], say: S
 
 def _build_request_row(request: Waiting, say: SectionLocalizer) -> Sequence[Content]:
     """Build the row of a request that left no entry, and so has no status, position or category."""
-    key, tone = outcome_of(request.outcome)
+    key, tone = classify_outcome(request.outcome)
     time_us = request.due_us if request.decided_us is None else request.decided_us
     moment = "" if time_us is None else say.moment(time_us)
     return (
         _build_time_cell("", moment),
         say.office(request.office),
         _describe_request(request.verb, say),
-        add_notes(badge(tone, say(key)), request.reason_said),
+        add_notes(build_badge(tone, say(key)), request.reason_said),
         "",
         say("no-position"),
         "",
@@ -164,7 +164,7 @@ def _build_request_row(request: Waiting, say: SectionLocalizer) -> Sequence[Cont
 def _describe_request(verb: str, say: SectionLocalizer) -> str:
     """Describe a request without an entry. Its details are unknown, so only a sentence without placeholders will do."""
     for key in (f"asked-{verb}", f"did-{verb}"):
-        if say.has(key) and not facts_of(f"rights.{key}"):
+        if say.has(key) and not find_placeholders(f"rights.{key}"):
             return say(key)
     return say("did-other")
 
@@ -173,7 +173,7 @@ def _build_time_cell(day: str, moment: str) -> Content:
     return Span(day, "time"), " ", Span(moment, "time note")
 
 
-def action_said(verb: str, details: Details, say: SectionLocalizer) -> str:
+def describe_action(verb: str, details: Details, say: SectionLocalizer) -> str:
     """Describe the action of a ledger entry in a short sentence."""
     party = say.party(details.by)
     recipient = say.party(details.to)
@@ -184,7 +184,7 @@ def action_said(verb: str, details: Details, say: SectionLocalizer) -> str:
         case "answer":
             return say("did-accept" if details.accepted else "did-decline")
         case "assign" if details.offices:
-            assignment = action_said(verb, replace(details, offices=()), say)
+            assignment = describe_action(verb, replace(details, offices=()), say)
             return say.sentences(assignment, say("only-at", offices=say.offices(details.offices)))
         case "assign" if details.share[0] != details.share[1] and not details.classes:
             return say("did-assign-share", party=party, to=recipient, share="{}/{}".format(*details.share))
@@ -228,7 +228,7 @@ def _describe_other_action(verb: str, party: str, recipient: str, details: Detai
         "classes": say.list(map(str, details.classes)),
         "offices": say.offices(details.offices),
     }
-    return say(key, **{placeholder: values[placeholder] for placeholder in facts_of(f"rights.{key}")})
+    return say(key, **{placeholder: values[placeholder] for placeholder in find_placeholders(f"rights.{key}")})
 
 
 def _format_term(details: Details, say: SectionLocalizer) -> str:
@@ -238,7 +238,7 @@ def _format_term(details: Details, say: SectionLocalizer) -> str:
 
 def _translate_grounds(grounds: str, say: SectionLocalizer) -> Content:
     """Translate an entry's grounds if they are a message that an office wrote. Else show them as the author's text."""
-    translation = translated_message(grounds, say.language)
+    translation = translate_message(grounds, say.language)
     if translation is None or translation == grounds:
         return AuthorText(grounds)
     return translation

@@ -16,15 +16,15 @@ from ipchain.report.data.head import Head, Named
 from ipchain.report.data.picture import Picture, Scene
 from ipchain.report.data.rights import Owners
 from ipchain.report.data.story import StepShown, Story
-from ipchain.report.data.subjects import Asking, short_day
-from ipchain.report.data.tracks import Change, When, change_at
-from ipchain.report.page.story import doubted_steps, outcome_of
+from ipchain.report.data.subjects import Asking, format_short_day
+from ipchain.report.data.tracks import Change, When, find_change_at
+from ipchain.report.page.story import classify_outcome, find_unverified_refusals
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 
-CONDITIONS: Final = {
+CONDITION_STYLES: Final = {
     **dict.fromkeys(("stopped", "paused", "lying", "cut-off", "expelled", "suspended"), "stop"),
     "outside": "off",
     "troubled": "doubt",
@@ -35,7 +35,7 @@ _YES: Final = "\N{CHECK MARK}"
 _NO: Final = "\N{MULTIPLICATION X}"
 _DASH: Final = "\N{EN DASH}"
 
-CODES: Final[Mapping[str, tuple[str, str, str]]] = {
+LOOKS_BY_CODE: Final[Mapping[str, tuple[str, str, str]]] = {
     "effect": ("on", _YES, "binds"),
     "no-effect": ("off", _DASH, "legal.no-effect"),
     "ended-effect": ("off", _DASH, "legal.ended-effect"),
@@ -61,7 +61,7 @@ _PLAIN_SUCCESSES: Final = frozenset({"final", "jumped", "accepted", "issued"})
 _MAX_NAMED_OFFICES: Final = 4
 
 
-class Told(Struct, frozen=True):
+class PictureSource(Struct, frozen=True):
     """The parts of a run's data from which its picture is drawn."""
 
     picture: Picture
@@ -98,7 +98,7 @@ class Scenes:
     `subject` is what the offices show, and `asking` says how the picture answers the run's question.
     """
 
-    def __init__(self, source: Told, language: Language) -> None:
+    def __init__(self, source: PictureSource, language: Language) -> None:
         picture = source.picture
         self.picture = picture
         self.story = source.story
@@ -108,7 +108,7 @@ class Scenes:
         self.offices = [place.office for place in picture.places]
         self.say = self._say = SectionLocalizer(language, "picture", source.head)
 
-        self._unverified_refusals = doubted_steps(source.answer)
+        self._unverified_refusals = find_unverified_refusals(source.answer)
         answer_lines = source.answer.steps if source.answer else ()
         self._answer_lines = {line.step: line for line in answer_lines}
 
@@ -118,7 +118,7 @@ class Scenes:
 
     def day(self, day: date) -> str:
         """Format a date briefly: without its year, if the run began in that year."""
-        return short_day(day, self.first_day).text(self._say.language)
+        return format_short_day(day, self.first_day).text(self._say.language)
 
     def when(self, when: When) -> str:
         """Format a moment briefly: as a date if the picture is drawn on the calendar, else as a time of the run."""
@@ -138,15 +138,15 @@ class Scenes:
 
     def condition(self, office: str, when: When) -> str:
         """Return the code for what is wrong with the office at this moment. Empty if nothing is."""
-        change = change_at(self.picture.conditions.get(office, ()), when)
+        change = find_change_at(self.picture.conditions.get(office, ()), when)
         return "" if change is None else change.code
 
     def look(self, office: str, when: When) -> Look:
         """Return how the office appears at this moment."""
-        change = change_at(self.subject.tracks.get(office, ()), when)
-        return self.look_of(office, change, self.condition(office, when))
+        change = find_change_at(self.subject.tracks.get(office, ()), when)
+        return self.get_look(office, change, self.condition(office, when))
 
-    def look_of(self, office: str, change: Change | None, condition: str = "") -> Look:
+    def get_look(self, office: str, change: Change | None, condition: str = "") -> Look:
         """Return how the office appears after this change of the subject, and in this condition."""
         key = (office, change and change.code, change and change.owners, condition)
         if key not in self._look_cache:
@@ -159,7 +159,7 @@ class Scenes:
     def _add_condition(self, look: Look, condition: str) -> Look:
         """Give the look the condition's style and label. The condition comes first unless the office keeps working."""
         say = self._say
-        style = CONDITIONS[condition]
+        style = CONDITION_STYLES[condition]
         condition_label = say(condition)
         hides_subject = look.style == "faint" or self.subject.kind == "leader"
         subject_label = "" if hides_subject else look.word
@@ -182,7 +182,7 @@ class Scenes:
             return Look("on" if has_final_owners else "past", owners[:1].upper(), owners, short_owners)
         if code == "contested":
             return Look("doubt", owners[:1].upper(), say.list((owners, say("contested"))), short_owners)
-        if code in CODES:
+        if code in LOOKS_BY_CODE:
             return self._build_standard_look(office, code)
         if self.subject.kind == "ledger":  # the code numbers the branch of a fork
             return Look("stop" if code == "1" else "other", code, say("ledger", number=code), code)
@@ -202,7 +202,7 @@ class Scenes:
     def _build_standard_look(self, office: str, code: str) -> Look:
         """Build the look that the table gives for a code, and mark a legal effect that rests on an unverified rule."""
         say = self._say
-        style, sign, key = CODES[code]
+        style, sign, key = LOOKS_BY_CODE[code]
         label = say(key)
         answer = self.asking.answers.get(office)
         if self.subject.kind == "effect" and answer is not None and answer.is_unverified:
@@ -267,7 +267,7 @@ class Scenes:
     def _describe_result(self, step: StepShown) -> tuple[str, str]:
         """Return the tone and the text of a step's result. The text is empty if the step simply succeeded."""
         say = self._say
-        key, tone = outcome_of(step.outcome)
+        key, tone = classify_outcome(step.outcome)
         if step.id in self._unverified_refusals:
             return tone, say("legal.with-doubt", fact=say(key))
 

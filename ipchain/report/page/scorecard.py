@@ -12,7 +12,7 @@ from ipchain.report.page.writer import SectionLocalizer
 STREAMS: Final[tuple[Stream, ...]] = get_args(Stream)
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none for a run stored by a version without a scorecard.
 
     The scorecard has no total and no ranking.
@@ -38,20 +38,20 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
             say(stream),
             [indicator for indicator in run.scorecard if indicator.stream == stream],
             attributes=lambda indicator: {"class": f"is-{indicator.word}"},
-            indicator=lambda indicator: name_of(indicator, say),
-            value=lambda indicator: value_of(indicator, say),
+            indicator=lambda indicator: name_indicator(indicator, say),
+            value=lambda indicator: format_indicator_value(indicator, say),
             target=lambda indicator: say(f"{indicator.id}-target"),
             word=lambda indicator: Strong(say(indicator.word)),
             evidence=lambda indicator: SectionLink(indicator.evidence),
         )
 
 
-def name_of(indicator: Indicator, say: SectionLocalizer) -> str:
+def name_indicator(indicator: Indicator, say: SectionLocalizer) -> str:
     """Return the text that says what the indicator measures."""
     return say(indicator.id, verb=say.word("verb", indicator.of)) if indicator.of else say(indicator.id)
 
 
-def value_of(indicator: Indicator, say: SectionLocalizer) -> str:
+def format_indicator_value(indicator: Indicator, say: SectionLocalizer) -> str:
     """Format the indicator's value in this run, according to its kind."""
     value = indicator.value
     if value is None:

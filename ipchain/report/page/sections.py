@@ -9,12 +9,12 @@ from typing import Final, Literal, TypeVar
 
 from markupsafe import Markup
 
-from ipchain.report.charts.lag import lag_in_entries, lag_in_time
-from ipchain.report.charts.latency import latency_by_cut, latency_distribution, latency_over_time
-from ipchain.report.charts.leaders import leaders_over_time, leading_shares
-from ipchain.report.charts.space_time import space_time
-from ipchain.report.charts.space_time_data import space_time_data
-from ipchain.report.charts.throughput import throughput_over_time
+from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
+from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution, draw_latency_over_time
+from ipchain.report.charts.leaders import draw_leaders_over_time, draw_leadership_shares
+from ipchain.report.charts.space_time import draw_space_time
+from ipchain.report.charts.space_time_data import encode_space_time_data
+from ipchain.report.charts.throughput import draw_throughput
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Figure, Finding
 from ipchain.report.page import (
@@ -47,32 +47,32 @@ def _build_chart_blocks(
 
 
 def _build_space_time_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    yield from _build_chart_blocks(run.messages, say, space_time)
+    yield from _build_chart_blocks(run.messages, say, draw_space_time)
     if run.messages is not None:
         script = Markup('<script type="application/json" id="space-time-data">{}</script>')
-        yield script.format(space_time_data(run.messages, say))
+        yield script.format(encode_space_time_data(run.messages, say))
 
 
 SECTIONS: Final[Mapping[str, Callable[[RunData, SectionLocalizer], Iterable[Block]]]] = {
-    "story": story.blocks,
-    "legal": legal.blocks,
-    "rights": rights.blocks,
-    "must-hold": lambda run, say: must_hold.blocks(run.must_hold, say),
-    "governance": governance.blocks,
-    "power": power.blocks,
-    "scorecard": scorecard.blocks,
-    "interop": interop.blocks,
-    "lag": lambda run, say: _build_chart_blocks(run.lag, say, lag_in_entries, lag_in_time),
+    "story": story.build_blocks,
+    "legal": legal.build_blocks,
+    "rights": rights.build_blocks,
+    "must-hold": lambda run, say: must_hold.build_blocks(run.must_hold, say),
+    "governance": governance.build_blocks,
+    "power": power.build_blocks,
+    "scorecard": scorecard.build_blocks,
+    "interop": interop.build_blocks,
+    "lag": lambda run, say: _build_chart_blocks(run.lag, say, draw_lag_in_entries, draw_lag_in_time),
     "latency": lambda run, say: _build_chart_blocks(
-        run.latency, say, latency_distribution, latency_by_cut, latency_over_time
+        run.latency, say, draw_latency_distribution, draw_latency_breakdown, draw_latency_over_time
     ),
-    "throughput": lambda run, say: _build_chart_blocks(run.throughput, say, throughput_over_time),
-    "leaders": lambda run, say: _build_chart_blocks(run.leaders, say, leaders_over_time, leading_shares),
+    "throughput": lambda run, say: _build_chart_blocks(run.throughput, say, draw_throughput),
+    "leaders": lambda run, say: _build_chart_blocks(run.leaders, say, draw_leaders_over_time, draw_leadership_shares),
     "space-time": _build_space_time_blocks,
-    "costs": costs.blocks,
-    "measured": measured.blocks,
-    "setting": setting.blocks,
-    "reproduce": reproduce.blocks,
+    "costs": costs.build_blocks,
+    "measured": measured.build_blocks,
+    "setting": setting.build_blocks,
+    "reproduce": reproduce.build_blocks,
 }
 
 Reader = Literal["member", "researcher", "engineer"]

@@ -2,23 +2,23 @@
 
 from collections.abc import Iterator
 
-from ipchain.report.data.localized import authors_text
+from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Facts, Finding, Paragraph
-from ipchain.report.page.governance import MODELS
+from ipchain.report.page.governance import BUILT_IN_GOVERNANCE_MODELS
 from ipchain.report.page.writer import SectionLocalizer
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks. Every run has this section."""
     head = run.head
     time = say.length(head.ended_at_us)
     yield Finding(say("finding", count=len(head.offices), model=head.model, time=time, seed=str(head.seed)))
-    yield Paragraph(head.description and authors_text(head.description))
+    yield Paragraph(head.description and wrap_author_text(head.description))
     yield Facts(tuple(_list_facts(run, say)), "facts")
 
 
-def transport_key(transport: str) -> str:
+def choose_transport_key(transport: str) -> str:
     """Return the sentence key that describes a transport: simulated, or one of the live ones."""
     return "page.simulated-short" if transport == "simulated" else f"page.live-{transport}"
 
@@ -32,7 +32,11 @@ def _list_facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]
     yield say("page.fact-model"), head.model
 
     governance_model = run.governance.model
-    governance_name = say(f"governance.name-{governance_model}") if governance_model in MODELS else governance_model
+    governance_name = (
+        say(f"governance.name-{governance_model}")
+        if governance_model in BUILT_IN_GOVERNANCE_MODELS
+        else governance_model
+    )
     yield say("page.fact-governance"), governance_name
 
     length = say("page.length", time=say.time(head.ended_at_us), planned=say.time(head.duration_us))
@@ -40,7 +44,7 @@ def _list_facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]
     yield say("page.fact-date"), say.date(head.calendar)
 
     live = head.live
-    yield say("page.fact-transport"), say(transport_key(head.transport if live else "simulated"))
+    yield say("page.fact-transport"), say(choose_transport_key(head.transport if live else "simulated"))
     if live is not None:
         speed = say("page.speed-max") if live.speed == "max" else say("page.speed", speed=live.speed)
         yield say("page.fact-speed"), speed

@@ -11,11 +11,11 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.report.charts.grid import grid_drawing
-from ipchain.report.charts.stand_alone import stand_alone
+from ipchain.report.charts.grid import draw_grid
+from ipchain.report.charts.stand_alone import export_standalone_svg
 from ipchain.report.document.blocks import Block, Bullets, Content, Figure, Grid, Group, Heading, Link, Paragraph
 from ipchain.report.document.html import Html
-from ipchain.report.page.frame import PageSection, Top, framed
+from ipchain.report.page.frame import PageHeader, PageSection, render_framed_page
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 from ipchain.version import VERSION
@@ -30,7 +30,7 @@ class Sheet(Struct, frozen=True, kw_only=True):
     `notes` are headings with their lines, and `folds` the collapsed sections. `sheet_head` is printed on every sheet.
     """
 
-    top: Top
+    top: PageHeader
     tables: Sequence[Grid | Figure]
     notes: Sequence[tuple[str, Sequence[Content]]] = ()
     folds: Sequence[PageSection] = ()
@@ -39,11 +39,11 @@ class Sheet(Struct, frozen=True, kw_only=True):
     version: str = VERSION
 
 
-def sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes:
+def render_sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes:
     """Render the page in UTF-8. The same sheet gives the same bytes."""
     words = Localizer(language)
     first_screen: list[Block] = []
-    for table, (file_name, svg) in zip(sheet.tables, sheet_figures(sheet, language), strict=True):
+    for table, (file_name, svg) in zip(sheet.tables, export_sheet_figures(sheet, language), strict=True):
         download_link = Link(words.say("page.save"), f"data:image/svg+xml;base64,{b64encode(svg).decode()}", file_name)
         parts = _split_wide_grid(table, words) if isinstance(table, Grid) else (table,)
         first_screen.append(Group("div", (*parts, Paragraph(download_link, "note save")), "shown"))
@@ -51,7 +51,7 @@ def sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes
     notes = [Group("div", (Heading(heading, level=2), Bullets(lines)), "") for heading, lines in sheet.notes if lines]
     if notes:
         first_screen.append(Group("div", notes, "pair"))
-    return framed(
+    return render_framed_page(
         words,
         authors_language,
         sheet.top,
@@ -65,13 +65,13 @@ def sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes
     )
 
 
-def sheet_figures(sheet: Sheet, language: Language) -> Iterator[tuple[str, bytes]]:
+def export_sheet_figures(sheet: Sheet, language: Language) -> Iterator[tuple[str, bytes]]:
     """Yield a file name and a stand-alone SVG file for each table and plot of the first screen."""
     notice = sheet.top.banner or Localizer(language).say("page.simulated")
     for table in sheet.tables:
-        drawing = grid_drawing(table) if isinstance(table, Grid) else table.svg
+        drawing = draw_grid(table) if isinstance(table, Grid) else table.svg
         notes = [note for note in (table.note, notice, sheet.sheet_head) if note]
-        yield f"{table.id}.svg", stand_alone(drawing, table.title, notes)
+        yield f"{table.id}.svg", export_standalone_svg(drawing, table.title, notes)
 
 
 def _split_wide_grid(grid: Grid, words: Localizer) -> Iterator[Grid]:

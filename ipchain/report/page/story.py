@@ -6,15 +6,15 @@ from typing import Final
 
 from ipchain.answers.model import Answer, StepLine
 from ipchain.names import Micros
-from ipchain.report.data.localized import authors_text
+from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.data.run import RunData
 from ipchain.report.data.story import Background, FaultShown, KeyEnd, StepShown, Story
-from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, Span, Table, add_notes, badge
+from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, Span, Table, add_notes, build_badge
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import ENGLISH
 
-MOST_CAPTIONS: Final = 240
+MAX_STORY_ROWS: Final = 240
 """The page shows at most this many rows. A longer story is in `scenario.yaml` and `data/events.jsonl`."""
 
 OUTCOME_TONES: Final = {
@@ -26,7 +26,7 @@ OUTCOME_TONES: Final = {
 }
 """The tone (colour) for each outcome of a step. A refusal is not a failure: the law may require it."""
 
-ANSWERS: Final = {
+OFFICE_ANSWER_KEYS: Final = {
     "accepted": "answer-accepted",
     "refused": "answer-refused",
     "taken": "ballot-taken",
@@ -39,14 +39,14 @@ _TimedRow = tuple[Micros, Sequence[Content]]
 """The time by which a row is sorted, and its cells."""
 
 
-def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if the run has no steps, faults or background load."""
     timed_rows = sorted(_build_rows(run, say), key=lambda timed_row: timed_row[0])
     if not timed_rows and not run.story.background:
         return
     yield Finding(_summarise_requests(run.story, say))
 
-    rows = [cells for _, cells in timed_rows[:MOST_CAPTIONS]]
+    rows = [cells for _, cells in timed_rows[:MAX_STORY_ROWS]]
     if rows:
         head = say("rights.head-time"), say("rights.head-did"), say("rights.head-office"), say("rights.head-result")
         yield Table(head, rows, "story", say("title"), attributes=[{"class": "request"}] * len(rows))
@@ -57,14 +57,14 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         yield Paragraph(_describe_load(load, say), "note")
 
 
-def outcome_of(outcome: str) -> tuple[str, str]:
+def classify_outcome(outcome: str) -> tuple[str, str]:
     """Return the sentence key and the tone of a step's outcome. An empty or unknown outcome counts as undecided."""
     if outcome in OUTCOME_TONES:
         return f"story.{outcome}", OUTCOME_TONES[outcome]
     return "story.undecided", "wait"
 
 
-def doubted_steps(answer: Answer | None) -> frozenset[str]:
+def find_unverified_refusals(answer: Answer | None) -> frozenset[str]:
     """Return the ids of the steps whose refusal the answer marks as resting on an unverified legal rule."""
     marker = Localizer(ENGLISH).say("legal.with-doubt", fact="")
     answer_lines = () if answer is None else answer.steps
@@ -73,7 +73,7 @@ def doubted_steps(answer: Answer | None) -> frozenset[str]:
 
 def _summarise_requests(story: Story, say: SectionLocalizer) -> str:
     """Say how many steps succeeded, failed or stayed open, and how many requests the background load sent."""
-    tones = [outcome_of(step.outcome)[1] for step in story.steps if step.verb != "jump"]
+    tones = [classify_outcome(step.outcome)[1] for step in story.steps if step.verb != "jump"]
     sentences = []
     if tones:
         sentences.append(say("went-through", count=tones.count("good"), total=len(tones)))
@@ -114,7 +114,7 @@ def _build_rows(run: RunData, say: SectionLocalizer) -> Iterator[_TimedRow]:
 def _build_step_rows(run: RunData, say: SectionLocalizer) -> Iterator[_TimedRow]:
     """Yield a row for each step. One that never became due is sorted to the end of the run."""
     answer_lines = {line.step: line for line in run.answer.steps} if run.answer else {}
-    unverified_refusals = doubted_steps(run.answer)
+    unverified_refusals = find_unverified_refusals(run.answer)
     has_calendar_jump = any(step.outcome == "jumped" for step in run.story.steps)
 
     for step in run.story.steps:
@@ -126,7 +126,7 @@ def _build_step_rows(run: RunData, say: SectionLocalizer) -> Iterator[_TimedRow]
         else:
             time = ""
 
-        authors_reason = (say("why"), " ", authors_text(step.why)) if step.why else ""
+        authors_reason = (say("why"), " ", wrap_author_text(step.why)) if step.why else ""
         description = add_notes(step.say, authors_reason)
         result = _describe_result(step, answer_line, say, is_unverified=step.id in unverified_refusals)
         sort_time_us = run.head.ended_at_us if step.due_us is None else step.due_us
@@ -139,12 +139,12 @@ def _build_fault_row(fault: FaultShown, began_us: Micros, say: SectionLocalizer)
     else:
         duration = say("fault-lasts", length=say.length(fault.ended_us - began_us))
     byzantine_note = None if fault.lies is None else say("lies", count=fault.lies)
-    result = add_notes(badge("fault", duration), byzantine_note)
+    result = add_notes(build_badge("fault", duration), byzantine_note)
     return began_us, (Span(say.time(began_us), "time"), fault.say, say.offices(fault.offices), result)
 
 
 def _build_key_row(key: KeyEnd, say: SectionLocalizer) -> _TimedRow:
-    status = badge("wait", say("key-contested")) if key.contested else badge("good", say("key-ended"))
+    status = build_badge("wait", say("key-contested")) if key.contested else build_badge("good", say("key-ended"))
     result = add_notes(status, *key.contested)
     return key.at_us, (Span(say.time(key.at_us), "time"), key.say, say.office(key.office), result)
 
@@ -153,7 +153,7 @@ def _describe_result(
     step: StepShown, answer_line: StepLine | None, say: SectionLocalizer, *, is_unverified: bool
 ) -> Content:
     """Show a step's outcome, and below it the reason, the answer's remark, and what individual offices answered."""
-    key, tone = outcome_of(step.outcome)
+    key, tone = classify_outcome(step.outcome)
     outcome = say(key)
     if step.due_us is None:
         outcome = say("never-due")
@@ -168,10 +168,10 @@ def _describe_result(
 
     offices_by_answer: dict[str, list[str]] = {}
     for office, answer_code in step.by_office:
-        answer = say(ANSWERS.get(answer_code, "ballot-refused"))
+        answer = say(OFFICE_ANSWER_KEYS.get(answer_code, "ballot-refused"))
         offices_by_answer.setdefault(answer, []).append(office)
     for answer, offices in offices_by_answer.items():
         notes.append(say("answer", office=say.offices(offices), answer=answer))
 
     unverified_mark = say.doubt("unverified" if is_unverified else "")
-    return add_notes((badge(tone, outcome), unverified_mark), *notes)
+    return add_notes((build_badge(tone, outcome), unverified_mark), *notes)

@@ -11,46 +11,46 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.answers.layout import Explained, layout_of
+from ipchain.answers.layout import QuestionLayout, lay_out_answer
 from ipchain.answers.model import Answer
 from ipchain.report.data.first_sheet import FirstSheet
 from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.data.run import RunData
 from ipchain.report.page.failure_summary import list_broken_guarantees
-from ipchain.report.page.frame import AskedShown, Top, rendered
+from ipchain.report.page.frame import HeaderQuestion, PageHeader, render_template
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.report.summary import TERRITORIAL, CheckWord
+from ipchain.report.summary import TERRITORIAL_NOTE, CheckWord
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 
 _MAX_CITED_STEPS: Final = 5
 """An answer that rests on at most this many steps cites them by their numbers."""
 
 
-def top(run: RunData, say: SectionLocalizer) -> Top:
+def build_header(run: RunData, say: SectionLocalizer) -> PageHeader:
     """Build the header of a run's page from its answer, or from its verdict if it has no stored answer."""
     head = run.head
     banner = say("page.live") if head.live else ""
-    notes = (*_list_notices(run, say), *territorial(run.note, say))
+    notes = (*_list_notices(run, say), *translate_territorial_note(run.note, say))
     if run.answer is not None:
-        return answered(run.answer, run.first_sheet, head.title, head.scenario, say, notes, banner)
+        return build_answer_header(run.answer, run.first_sheet, head.title, head.scenario, say, notes, banner)
 
     results = run.must_hold
     has_broken_guarantee = bool(list_broken_guarantees(results))
     verdict = say("holds-but" if has_broken_guarantee and results.verdict == "holds" else results.verdict)
-    return Top(
-        tab=say("page.tab", verdict=verdict, title=translated(head.title, say.language)),
+    return PageHeader(
+        tab=say("page.tab", verdict=verdict, title=translate_text(head.title, say.language)),
         question=head.title,
         answer=(verdict,),
         lines=[(say("note"), note) for note in notes],
         is_alarm=has_broken_guarantee or results.verdict == "does-not-hold",
         banner=banner,
-        beside=[(say("expected"), counted(results, say))],
+        beside=[(say("expected"), summarise_checks(results, say))],
     )
 
 
-def answered(
+def build_answer_header(
     answer: Answer,
     sheet: FirstSheet | None,
     title: str,
@@ -58,9 +58,9 @@ def answered(
     say: SectionLocalizer,
     notes: Iterable[str],
     banner: str = "",
-) -> Top:
+) -> PageHeader:
     """Build a page's header from the answer of a run, on one ledger or on several."""
-    layout = layout_of(answer)
+    layout = lay_out_answer(answer)
     law = (layout.law,) if layout.law else ()
     side_texts: dict[str, Sequence[LocalizedText]]
     if layout.questions:
@@ -71,7 +71,7 @@ def answered(
 
     note_lines = _format_lines({"verdict.note": answer.left_out}, say)
     note_lines += [(say("verdict.note"), note) for note in notes]
-    return Top(
+    return PageHeader(
         tab=f"{answer.tab(say.language)} · {scenario}",
         question=title,
         answer=tuple(map(say.said, layout.opening)),
@@ -89,11 +89,11 @@ def _format_lines(texts_by_key: Mapping[str, Sequence[LocalizedText]], say: Sect
 
 
 def _build_question(
-    question: Explained, index: int, answer: Answer, sheet: FirstSheet | None, say: SectionLocalizer
-) -> AskedShown:
+    question: QuestionLayout, index: int, answer: Answer, sheet: FirstSheet | None, say: SectionLocalizer
+) -> HeaderQuestion:
     """Add to a question the short form of its answer, and the numbered steps on which the answer rests."""
     if sheet is None:
-        return AskedShown(question, "", ())
+        return HeaderQuestion(question, "", ())
 
     short_answer = say.said(sheet.shorts[index])
     full_answer = say.said(question.answer[0])
@@ -105,15 +105,15 @@ def _build_question(
     step_ids = answer.questions[index].steps
     can_cite_steps = len(step_ids) <= _MAX_CITED_STEPS and all(step_id in numbered_rows for step_id in step_ids)
     cited_rows = [numbered_rows[step_id] for step_id in step_ids] if can_cite_steps else ()
-    return AskedShown(question, opening, cited_rows)
+    return HeaderQuestion(question, opening, cited_rows)
 
 
-def story(header: Top, sheet: FirstSheet | None, say: SectionLocalizer, authors_language: str) -> Markup:
+def render_story(header: PageHeader, sheet: FirstSheet | None, say: SectionLocalizer, authors_language: str) -> Markup:
     """Render the run's steps and faults as a list, followed by the header's side lines."""
-    return rendered("story.html.j2", say, authors_language, sheet=sheet, lines=header.beside)
+    return render_template("story.html.j2", say, authors_language, sheet=sheet, lines=header.beside)
 
 
-def counted(results: MustHold, say: SectionLocalizer) -> str:
+def summarise_checks(results: MustHold, say: SectionLocalizer) -> str:
     """Say how many of the expectations and of the built-in guarantees hold."""
     return say.sentences(_summarise_expectations(results, say), _summarise_guarantees(results, say))
 
@@ -152,9 +152,9 @@ def _count_verdicts(checks: Sequence[Shown], verdict: CheckWord) -> int:
     return sum(check.verdict == verdict for check in checks)
 
 
-def territorial(note: str, words: Localizer) -> tuple[str, ...]:
+def translate_territorial_note(note: str, words: Localizer) -> tuple[str, ...]:
     """Translate the caveat on titles that move between ledgers. Empty if the summary's note does not contain it."""
-    return (words.say("ledgers.territorial"),) if TERRITORIAL in note else ()
+    return (words.say("ledgers.territorial"),) if TERRITORIAL_NOTE in note else ()
 
 
 def _list_notices(run: RunData, say: SectionLocalizer) -> Iterator[str]:

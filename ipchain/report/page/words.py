@@ -14,22 +14,22 @@ from markupsafe import Markup
 from ipchain.errors import InvariantViolation
 from ipchain.names import SECOND, Micros
 from ipchain.sentences.amounts import LARGE_SIZES, translate_units
-from ipchain.sentences.catalogue import ENGLISH, Language, template, word
+from ipchain.sentences.catalogue import ENGLISH, Language, get_template, translate_word
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import PLACEHOLDER, Count, Section
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 from ipchain.sentences.visible_text import escape_controls
 
 
 @cache
-def facts_of(key: str) -> frozenset[str]:
+def find_placeholders(key: str) -> frozenset[str]:
     """Find the names of the placeholders in the sentence `section.name`."""
-    english_template = template(ENGLISH, *key.split(".", 1))
+    english_template = get_template(ENGLISH, *key.split(".", 1))
     return frozenset(placeholder for placeholder, _ in PLACEHOLDER.findall(english_template))
 
 
-def quoted(text: str) -> Markup:
+def cite_english_title(text: str) -> Markup:
     """Mark up a title as an English citation. `Localizer.say` accepts the result as a fact."""
     return Markup('<cite lang="en">{}</cite>').format(escape_controls(text))
 
@@ -42,7 +42,7 @@ class Localizer:
 
     def say(self, key: str, **facts: str | int) -> str:
         """Fill in the sentence with this key. A missing key, or a missing or surplus fact, is a bug in ipchain."""
-        placeholders = facts_of(key)
+        placeholders = find_placeholders(key)
         if placeholders != set(facts):
             raise InvariantViolation("words.facts-fit", key=key, wanted=sorted(placeholders), given=sorted(facts))
 
@@ -55,7 +55,7 @@ class Localizer:
 
     def word(self, kind: str, code: str) -> str:
         """Translate a code from a fixed vocabulary, such as the code `assign` of the kind `verb`."""
-        return word(self.language, kind, code)
+        return translate_word(self.language, kind, code)
 
     def units(self, notation: str) -> str:
         """Translate the units in an amount such as `3 months` or `95 %`."""
@@ -67,7 +67,7 @@ class Localizer:
 
     def name(self, names_by_language: Mapping[str, str], fallback: str) -> str:
         """Choose this language's version of a name, such as an office's. If there is none, translate `fallback`."""
-        return names_by_language.get(self.language) or translated(fallback, self.language)
+        return names_by_language.get(self.language) or translate_text(fallback, self.language)
 
     def time(self, moment_us: Micros) -> str:
         """Format a time since the start of the run, the same in every language: `2:31`, `1:00:05`."""

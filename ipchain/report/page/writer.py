@@ -6,7 +6,7 @@ from typing import TypeVar
 from ipchain.report.data.head import Head, Named
 from ipchain.report.document.blocks import Content, Span, Table
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.catalogue import ENGLISH, Language, find
+from ipchain.sentences.catalogue import ENGLISH, Language, find_template
 
 _Item = TypeVar("_Item")
 
@@ -34,7 +34,7 @@ class SectionLocalizer(Localizer):
 
     def has(self, key: str) -> bool:
         """Return whether this section has a sentence with this key."""
-        return find(ENGLISH, self._section, key) is not None
+        return find_template(ENGLISH, self._section, key) is not None
 
     def table(
         self,
@@ -77,7 +77,7 @@ class SectionLocalizer(Localizer):
 
     def status(self, code: str) -> str:
         """Translate the state of a right. An unknown or empty state is returned unchanged."""
-        return self(f"status.{code}") if find(ENGLISH, "status", code) else code
+        return self(f"status.{code}") if find_template(ENGLISH, "status", code) else code
 
     def doubt(self, confidence: str) -> Content:
         """Build the caveat that follows a legal answer of this confidence. Return None if it is empty or `verified`."""

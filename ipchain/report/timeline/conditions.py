@@ -7,7 +7,7 @@ from typing import Final
 from ipchain.names import OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Broker, Fault, LinkFault, Partition
-from ipchain.scenario_driver.partitions import cut_links
+from ipchain.scenario_driver.partitions import list_cut_links
 from ipchain.trace import (
     DecisionEnacted,
     Event,
@@ -123,7 +123,7 @@ def find_affected_links(
     if isinstance(details, Broker):
         return details.state == "down", all_pairs
     if isinstance(details, Partition):
-        severed = {frozenset(pair) for pair in cut_links(details, targets, codes)}
+        severed = {frozenset(pair) for pair in list_cut_links(details, targets, codes)}
         return not details.every_us, tuple(pair for pair in all_pairs if frozenset(pair) in severed)
 
     ends_needed = 1 if details.link is None else 2

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from ipchain.metrics.leadership import Leadership, Reign
+from ipchain.metrics.leadership import Leadership, LeaderTenure
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.report.timeline.conditions import OfficeConditions
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.model import Scenario
 from ipchain.trace import BlockCommitted, Event, FaultEnded, LedgerShown, OfficeResumed, OfficeStarted, Refounded
 
@@ -45,7 +45,7 @@ class LedgerState:
         self.heads = dict.fromkeys(self.offices, Head(0, ""))
         self.has_rotated = False
         """True once the lead has passed on because a turn was over."""
-        self._byzantine = byzantine_offices(scenario)
+        self._byzantine = find_byzantine_offices(scenario)
         self._conditions = OfficeConditions(scenario)
         self._leaderships = {"": Leadership()}
         """By the step that refounded the ledger; the original has no name. Each branch elects its own leader."""
@@ -68,7 +68,7 @@ class LedgerState:
             if office not in self._byzantine and self._conditions.find_condition(office) not in ("expelled", "outside")
         ]
 
-    def observe(self, now: Micros, event: Event) -> Reign | None:
+    def observe(self, now: Micros, event: Event) -> LeaderTenure | None:
         """Apply one event. Return the new reign if it begins one other than by routine rotation."""
         if isinstance(event, BlockCommitted):
             self.heads[event.office] = Head(event.height, event.block)
@@ -117,7 +117,7 @@ class LedgerState:
         self._is_catching_up = False
         return reachable if has_caught_up else ()
 
-    def _observe_leadership(self, now: Micros, event: Event) -> Reign | None:
+    def _observe_leadership(self, now: Micros, event: Event) -> LeaderTenure | None:
         leadership = self._leaderships[self._branches.get(getattr(event, "office", ""), "")]
         reigns_before = len(leadership.reigns)
         elections_before = len(leadership.elected_at)

@@ -7,7 +7,13 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences import clauses
-from ipchain.sentences.clauses import dated, join_clauses, join_with_and, makes_legal_claim, reason
+from ipchain.sentences.clauses import (
+    describe_reason_code,
+    join_clauses,
+    join_with_and,
+    makes_legal_claim,
+    with_as_of_date,
+)
 from ipchain.sentences.sentence import Section, Sentence
 
 _PARTS_OF_A_RULE: Final = ("rule", "first-day", "last-day", "right-last-day")
@@ -28,11 +34,11 @@ def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentenc
         else:
             outcome.append(clause)
 
-    notes = [_reword(run, step, dated(join_clauses(legal_effects), run.day))] if legal_effects else []
+    notes = [_reword(run, step, with_as_of_date(join_clauses(legal_effects), run.day))] if legal_effects else []
     # A rule without a source or a date only repeats the reason.
     if any(rule.facts.get("sources") != clauses.answer_clause("rule-of-the-model") for rule in rules):
         notes.append(join_clauses(rules))
-    return _reword(run, step, dated(join_clauses(outcome), run.day, "line-as-of")), notes
+    return _reword(run, step, with_as_of_date(join_clauses(outcome), run.day, "line-as-of")), notes
 
 
 def _list_clauses(line: Sentence) -> Iterator[Sentence]:
@@ -54,7 +60,7 @@ def _reword(run: RunFacts, step: Step, clause: Sentence) -> Sentence:
     facts: dict[str, object] = {}
     for name, fact in clause.facts.items():
         if name == "code" or (name == "reason" and clause.key.startswith("crossed-due-")):
-            facts[name] = join_clauses(reason(code, step.verb) for code in str(fact).split(", "))
+            facts[name] = join_clauses(describe_reason_code(code, step.verb) for code in str(fact).split(", "))
         elif name == "steps" and clause.key == "line-conflicts":
             facts[name] = _name_conflicts(run, step)
         else:

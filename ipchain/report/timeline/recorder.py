@@ -6,7 +6,7 @@ from datetime import date
 from typing import Final
 
 from ipchain.answers.model import Tone
-from ipchain.metrics.leadership import Reign
+from ipchain.metrics.leadership import LeaderTenure
 from ipchain.names import Micros, OfficeId
 from ipchain.report.captions import caption_step
 from ipchain.report.timeline import wording
@@ -14,13 +14,13 @@ from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
 from ipchain.report.timeline.wording import say
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.faults import Crash, Pause
 from ipchain.scenario.sections.steps import Step
-from ipchain.sentences.clauses import as_clause, as_sentence, format_date, make_literal_clause, reason
+from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     CalendarJumped,
@@ -80,20 +80,20 @@ class TimelineRecorder:
     def __init__(self, scenario: Scenario, names: RunNames | None = None) -> None:
         self.scenario = scenario
         self.names = names or RunNames(scenario)
-        self.ledgers = {part.ledger: LedgerState(part) for part in ledgers_of(scenario)}
+        self.ledgers = {part.ledger: LedgerState(part) for part in split_by_ledger(scenario)}
         self.seats = tuple(Seat(name, office) for name, ledger in self.ledgers.items() for office in ledger.offices)
         self.happenings: list[Happening] = []
         self.submissions: dict[str, Happening] = {}
 
         self._steps = {step.id: step for step in scenario.steps}
         self._faults = {fault.id: fault for fault in scenario.faults}
-        self._byzantine = byzantine_offices(scenario)
+        self._byzantine = find_byzantine_offices(scenario)
         self._now: Micros = 0
         self._pending: dict[Hashable, Happening] = {}
         self._offices_by_change: dict[str, list[OfficeId]] = {}
         self._reported: set[Hashable] = set()
         self._active_targets: dict[str, tuple[OfficeId, ...]] = {}
-        self._last_elections: dict[str, Reign] = {}
+        self._last_elections: dict[str, LeaderTenure] = {}
         self._legal_dates: dict[str, date] = {}
 
     def observe(self, now: Micros, event: Event, ledger: str = "") -> None:
@@ -178,7 +178,7 @@ class TimelineRecorder:
         has_failed = event.outcome in _FAILED_OUTCOMES
         outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
         if has_failed and event.reason:
-            outcome = say("line-refused", outcome=event.outcome, code=reason(event.reason, step.verb))
+            outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
         if step.id in self._legal_dates:
             outcome = say("legal-date", day=format_date(self._legal_dates[step.id]))
         clause = say("step", step=self.caption(step), outcome=outcome)
@@ -256,7 +256,7 @@ class TimelineRecorder:
             clause = self.name_ledger(ledger, say(event.kind, office=self.names.office(event.concerns)))
             self._note("membership", clause, subject=event.motion)
 
-    def _note_election(self, reign: Reign, ledger: str) -> None:
+    def _note_election(self, reign: LeaderTenure, ledger: str) -> None:
         previous = self._last_elections.get(ledger)
         self._last_elections[ledger] = reign
         clause = wording.describe_election(reign, previous, self.ledgers[ledger].scenario, self.names)

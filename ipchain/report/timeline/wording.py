@@ -7,12 +7,12 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.metrics.leadership import Reign
-from ipchain.metrics.weak_points import fewest_by_protocol
+from ipchain.metrics.leadership import LeaderTenure
+from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.names import OfficeId
 from ipchain.report.captions import caption_fault
 from ipchain.report.timeline.ledger_state import LedgerState
-from ipchain.scenario.completing.captions import fault_caption, purpose_of
+from ipchain.scenario.completing.captions import describe_motion, format_fault_caption
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import (
@@ -47,7 +47,7 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
     scenario = ledger.scenario
     count = len(ledger.offices)
     keepers = names.offices(ledger.offices) if count <= _MAX_NAMED_OFFICES else say("offices", count=count)
-    needed = fewest_by_protocol(scenario.consensus.model, scenario.powers)
+    needed = compute_minimum_counts(scenario.consensus.model, scenario.powers)
 
     if scenario.consensus.model == "hub":
         rule = say("rule-hub")
@@ -60,7 +60,9 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
     return join_clauses((say("copies", offices=keepers, count=count), rule, rotation))
 
 
-def describe_election(reign: Reign, previous: Reign | None, scenario: Scenario, names: RunNames) -> Sentence:
+def describe_election(
+    reign: LeaderTenure, previous: LeaderTenure | None, scenario: Scenario, names: RunNames
+) -> Sentence:
     """Announce a new leader in the protocol's own words. `previous` is the last reign that was announced."""
     model = scenario.consensus.model
     office = names.office(reign.office)
@@ -106,7 +108,7 @@ def describe_fault(
     role = fault.target
     if not isinstance(role, TargetRole) or role.role == "all":
         return caption
-    return make_literal_clause(names.written(partial(fault_caption, _aim_at(fault, role, targets))))
+    return make_literal_clause(names.written(partial(format_fault_caption, _aim_at(fault, role, targets))))
 
 
 def _aim_at(fault: Fault, role: TargetRole, targets: tuple[OfficeId, ...]) -> Fault:
@@ -134,7 +136,7 @@ def describe_decision(decision: MotionDecided, scenario: Scenario, names: RunNam
     outcome = say(f"motion-{decision.outcome}")
     if not isinstance(proposal, Propose):
         return say("named-motion", name=decision.motion, outcome=outcome)
-    return say("motion", purpose=names.written(partial(purpose_of, proposal.content)), outcome=outcome)
+    return say("motion", purpose=names.written(partial(describe_motion, proposal.content)), outcome=outcome)
 
 
 def describe_agreement(ledger: LedgerState, offices: Sequence[OfficeId], names: RunNames) -> Sentence:

@@ -18,12 +18,14 @@ from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import KeyFault
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 _MIN_SEEDS = 20
 
 
-def advise(top: ParsedMapping, scenario: Scenario, models: ConsensusVariants, report: ProblemReport) -> None:
+def advise_on_scenario(
+    top: ParsedMapping, scenario: Scenario, models: ConsensusVariants, report: ProblemReport
+) -> None:
     """Add all warnings about one scenario.
 
     In a comparison, `models` holds the consensus variant of the scenario's cell. Without variants it is empty.
@@ -101,7 +103,7 @@ def _warn_of_untested_limits(top: ParsedMapping, scenario: Scenario, report: Pro
     blocks_by_line = {block.spot.line: block for block in top.blocks("expect")}
     for expectation in scenario.expect:
         limit = expectation.check
-        if not isinstance(limit, Limit) or ANY_METRIC[limit.metric].unavailable:
+        if not isinstance(limit, Limit) or ALL_METRICS[limit.metric].unavailable:
             continue
         if missing_input := _describe_missing_input(limit, verbs, top, scenario):
             message = f"'{expectation.id}' will not be tested: there is {missing_input}"
@@ -127,7 +129,7 @@ def _collect_verbs(scenario: Scenario) -> set[str]:
 
 def _describe_missing_input(limit: Limit, verbs: Collection[str], top: ParsedMapping, scenario: Scenario) -> str:
     """Describe what the scenario lacks to measure the limit's metric. Return an empty string if it lacks nothing."""
-    requirement = ANY_METRIC[limit.metric].needs
+    requirement = ALL_METRICS[limit.metric].needs
     needs_key = requirement == "costs" or (requirement == "clients" and not scenario.is_lone)
     if needs_key and requirement not in top.key_positions:
         return f"no key '{requirement}'"
@@ -142,7 +144,7 @@ def _describe_missing_input(limit: Limit, verbs: Collection[str], top: ParsedMap
     return ""
 
 
-def advise_comparison(top: ParsedMapping, report: ProblemReport) -> None:
+def advise_on_comparison(top: ParsedMapping, report: ProblemReport) -> None:
     """Warn about settings that no cell of a comparison uses, and about too few seeds for confidence intervals."""
     compare = top.block("compare")
     if compare is None:

@@ -5,7 +5,7 @@ Each function takes the parsed file (`top`), which gives the positions for messa
 
 from typing import Final
 
-from ipchain.adversary.catalogue import DECEITS
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.consensus.authority.rotation import in_a_row
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS, Settings
@@ -16,13 +16,13 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.names import Micros, OfficeId
 from ipchain.problems import Position, has_errors
-from ipchain.scenario.checking.limits import at_most_a_second, most_a_second
+from ipchain.scenario.checking.limits import compute_max_throughput, find_peak_load
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import decimal_text, format_duration
+from ipchain.scenario.reading.figures import format_decimal, format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.faults import Byzantine, Fault
-from ipchain.scenario.sections.network import delays_between
+from ipchain.scenario.sections.network import compute_delays
 
 ConsensusVariants = tuple[tuple[str, Consensus], ...]
 """Consensus settings, each with the name of its variant in a comparison. The name is empty outside one."""
@@ -79,7 +79,10 @@ def warn_of_unused_leader_faults(
 def _needs_leader_role(fault: Fault) -> bool:
     if not isinstance(fault.what, Byzantine):
         return False
-    return all(behaviour in DECEITS and DECEITS[behaviour].needs_lead for behaviour in fault.what.behaviours)
+    return all(
+        behaviour in BYZANTINE_BEHAVIOURS and BYZANTINE_BEHAVIOURS[behaviour].needs_lead
+        for behaviour in fault.what.behaviours
+    )
 
 
 def _never_becomes_leader(office: OfficeId, consensus: Consensus) -> bool:
@@ -167,7 +170,7 @@ def _get_leader_timeout(settings: Settings) -> tuple[str, Micros | None]:
 
 def _find_slowest_round_trip(scenario: Scenario) -> tuple[Micros, tuple[OfficeId, OfficeId]]:
     """Find the longest round trip without jitter, and its pair of offices. There must be at least two offices."""
-    delays = delays_between(scenario.offices, scenario.network)
+    delays = compute_delays(scenario.offices, scenario.network)
     round_trips = {(first, second): delay + delays[second, first] for (first, second), delay in delays.items()}
     slowest_pair = max(sorted(round_trips), key=lambda pair: round_trips[pair])
     return round_trips[slowest_pair], slowest_pair
@@ -177,7 +180,7 @@ def _locate_setting(top: ParsedMapping, key: str) -> Position:
     """Return the position of a consensus setting, or that of `consensus` if the setting is not written."""
     block = top.block("consensus")
     setting = block.fields.get(key) if block else None
-    return setting.spot if setting is not None else top.position_of("consensus")
+    return setting.spot if setting is not None else top.locate_key("consensus")
 
 
 # ---- capacity and quorums -----------------------------------------------------------------------
@@ -187,13 +190,15 @@ def warn_of_overload(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
     """Warn about load above the capacity of the blocks: the backlog would grow without bound."""
     if has_errors(report.problems):
         return
-    capacity = at_most_a_second(scenario)
-    peak_rate, peak_load = most_a_second(scenario.load)
+    capacity = compute_max_throughput(scenario)
+    peak_rate, peak_load = find_peak_load(scenario.load)
     if capacity is None or peak_load is None or peak_rate <= capacity:
         return
 
-    load_block = next(block for block in top.blocks("load") if block.position_of("register").line == peak_load.line)
-    message = f"{decimal_text(peak_rate)} entries a second come in, and blocks have room for {decimal_text(capacity)}"
+    load_block = next(block for block in top.blocks("load") if block.locate_key("register").line == peak_load.line)
+    message = (
+        f"{format_decimal(peak_rate)} entries a second come in, and blocks have room for {format_decimal(capacity)}"
+    )
     advice = "They will wait longer and longer. Write a larger 'block_size' or a shorter 'block_interval'."
     report.add("W614", load_block.fields["rate"].spot, message, "", advice)
 
@@ -241,4 +246,4 @@ def warn_of_many_validators(top: ParsedMapping, scenario: Scenario, report: Prob
         evidence = (
             f"Besu's own test ran with {_MAX_TESTED_VALIDATORS} and halted with 38. ipchain does not reproduce that."
         )
-        report.add("W651", top.position_of("consensus"), message, note, evidence)
+        report.add("W651", top.locate_key("consensus"), message, note, evidence)

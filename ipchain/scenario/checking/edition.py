@@ -7,7 +7,7 @@ from ipchain.scenario.reading.binding import ByForm, Choice, Group, ListOf, Mapp
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, Value
 
 
-def new_keys(shape: Shape | None, value: Value | None) -> Iterator[tuple[str, Position, str]]:
+def find_newer_keys(shape: Shape | None, value: Value | None) -> Iterator[tuple[str, Position, str]]:
     """Yield (text, position, edition) for each key or keyword in `value` that a later edition introduced.
 
     `shape` is the schema of `value`. A nested key is yielded only if it is newer than the keys that contain it.
@@ -16,13 +16,13 @@ def new_keys(shape: Shape | None, value: Value | None) -> Iterator[tuple[str, Po
         case OneOf(since=editions), Leaf(text=text, spot=position) if text in editions:
             yield text, position, editions[text]
         case ByForm(items=list_shape, group=group_shape), _:
-            yield from new_keys(list_shape if isinstance(value, ParsedList) else group_shape, value)
+            yield from find_newer_keys(list_shape if isinstance(value, ParsedList) else group_shape, value)
         case ListOf(of=entry_shape), ParsedList(items=entries):
             for entry in entries:
-                yield from new_keys(entry_shape, entry)
+                yield from find_newer_keys(entry_shape, entry)
         case MappingOf(value=entry_shape), ParsedMapping(fields=fields):
             for entry in fields.values():
-                yield from new_keys(entry_shape, entry)
+                yield from find_newer_keys(entry_shape, entry)
         case (Group() | Choice()) as block_shape, ParsedMapping() as block:
             for name, position in block.key_positions.items():
                 key = block_shape.field(name)
@@ -30,6 +30,6 @@ def new_keys(shape: Shape | None, value: Value | None) -> Iterator[tuple[str, Po
                     continue
                 if key.since:
                     yield name, position, key.since
-                for nested_text, nested_position, edition in new_keys(key.shape, block.fields.get(name)):
+                for nested_text, nested_position, edition in find_newer_keys(key.shape, block.fields.get(name)):
                     if edition > key.since:
                         yield nested_text, nested_position, edition

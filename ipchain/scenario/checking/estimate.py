@@ -13,10 +13,10 @@ from typing import Final, NamedTuple
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros
 from ipchain.problems import has_errors
-from ipchain.scenario.checking.limits import requests_until
+from ipchain.scenario.checking.limits import count_requests_until
 from ipchain.scenario.completing.guarantees import has_short_trace
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 
@@ -30,7 +30,7 @@ class Estimate(NamedTuple):
 
     def __str__(self) -> str:
         memory, disk = (_format_rounded(size, _SIZE_UNITS) for size in (self.memory_bytes, self.disk_bytes))
-        return f"{rough_time(self.time_us)}, {memory} of memory and {disk} of disk"
+        return f"{format_rough_time(self.time_us)}, {memory} of memory and {disk} of disk"
 
 
 class Work(NamedTuple):
@@ -49,7 +49,7 @@ class Work(NamedTuple):
     imported: float
 
 
-PRICES: Final = {
+UNIT_COSTS: Final = {
     "runs": Estimate(1_300_000, 85_000_000, 300_000),
     "entries": Estimate(600, 3_000, 1_000),
     "copies": Estimate(50, 500, 1_000),
@@ -67,34 +67,34 @@ _TIME_UNITS: Final = ((DAY, "days"), (HOUR, "h"), (MINUTE, "min"), (SECOND, "s")
 _SIZE_UNITS: Final = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"))
 
 
-def estimate(scenario: Scenario, until_us: Micros | None = None) -> Estimate:
+def estimate_run_cost(scenario: Scenario, until_us: Micros | None = None) -> Estimate:
     """Estimate the cost of one run with its report. With `until_us`, the run ends at that simulated time."""
-    work = work_of(scenario, scenario.duration_us if until_us is None else until_us)
+    work = estimate_work(scenario, scenario.duration_us if until_us is None else until_us)
     costs = []
     for name, count in work._asdict().items():
-        costs.append([count * unit_cost for unit_cost in PRICES[name]])
+        costs.append([count * unit_cost for unit_cost in UNIT_COSTS[name]])
     return Estimate(*(int(sum(column)) for column in zip(*costs, strict=True)))
 
 
-def in_turn(estimates: Iterable[Estimate]) -> Estimate:
+def sum_sequential_costs(estimates: Iterable[Estimate]) -> Estimate:
     """Combine the costs of runs that follow one another: time and disk add up, and memory is reused."""
     time_us, memory_bytes, disk_bytes = zip(*estimates, strict=True)
     return Estimate(sum(time_us), max(memory_bytes), sum(disk_bytes))
 
 
-def share_done(scenario: Scenario, now: Micros) -> float:
+def estimate_progress(scenario: Scenario, now: Micros) -> float:
     """Estimate the fraction of a run's processor time that is spent when its simulated clock shows `now`."""
-    startup_us = estimate(scenario, 0).time_us
-    spent_us = estimate(scenario, now).time_us
-    total_us = estimate(scenario, scenario.duration_us).time_us
+    startup_us = estimate_run_cost(scenario, 0).time_us
+    spent_us = estimate_run_cost(scenario, now).time_us
+    total_us = estimate_run_cost(scenario, scenario.duration_us).time_us
     if total_us > startup_us:
         return (spent_us - startup_us) / (total_us - startup_us)
     return now / max(1, scenario.duration_us)
 
 
-def work_of(scenario: Scenario, until_us: Micros) -> Work:
+def estimate_work(scenario: Scenario, until_us: Micros) -> Work:
     """Estimate the work on all ledgers up to a simulated time."""
-    work_per_ledger = (_estimate_ledger_work(ledger, until_us) for ledger in ledgers_of(scenario))
+    work_per_ledger = (_estimate_ledger_work(ledger, until_us) for ledger in split_by_ledger(scenario))
     return Work(*map(sum, zip(*work_per_ledger, strict=True)))._replace(runs=1)
 
 
@@ -111,7 +111,7 @@ def _estimate_ledger_work(ledger: Scenario, until_us: Micros) -> Work:
     for load in ledger.load:
         mix = dict(load.mix) or {"register": 1}
         # The designated office answers each extension with an entry of its own.
-        load_entries = requests_until(load, until_us) * (1 + mix.get("extend", 0) / sum(mix.values()))
+        load_entries = count_requests_until(load, until_us) * (1 + mix.get("extend", 0) / sum(mix.values()))
         if load.acts or load.renewals:
             load_entries *= elapsed_fraction
         load_duration_us = max(1, min(load.until_us, until_us) - load.from_us)
@@ -153,24 +153,24 @@ def advise_on_budget(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
     budget_us = scenario.budget.wall_time_us
     if has_errors(report.problems) or budget_us is None:
         return
-    cost = estimate(scenario)
-    if cost.time_us - PRICES["runs"].time_us <= budget_us:
+    cost = estimate_run_cost(scenario)
+    if cost.time_us - UNIT_COSTS["runs"].time_us <= budget_us:
         return
 
     suggested_budget = _format_rounded(2 * cost.time_us, _TIME_UNITS[1:])
     # Under `compare`, `wall_time` is the time of all runs, and each run has the default.
     more_time = "" if scenario.cell else f"'budget: {{wall_time: {suggested_budget}}}', "
     remedies = [f"Write {more_time}a shorter 'duration' or less 'load'."]
-    cost_without_idling = estimate(replace(scenario, skip_quiet=True))
+    cost_without_idling = estimate_run_cost(replace(scenario, skip_quiet=True))
     if 2 * cost_without_idling.time_us < cost.time_us and not scenario.consensus.plugin:
         remedies.insert(0, f"It is mostly idle. With 'skip_quiet: yes' it needs roughly {cost_without_idling}.")
 
     message = f"this run needs roughly {cost}, and its budget stops it within {format_duration(budget_us)}"
-    position = top.position_of("budget" if "budget" in top.fields else "duration")
+    position = top.locate_key("budget" if "budget" in top.fields else "duration")
     report.add("W660", position, message, "", *remedies)
 
 
-def rough_time(time_us: Micros) -> str:
+def format_rough_time(time_us: Micros) -> str:
     """Format a duration with at most two significant digits: `40 s`, `13 min`."""
     return _format_rounded(time_us, _TIME_UNITS)
 

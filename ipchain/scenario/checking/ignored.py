@@ -8,14 +8,14 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.problems import IGNORED, OPTION, Position, Problem, Source, truncate
-from ipchain.scenario.completing.questions import question_of_check, questions_of
+from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Problem, Source, truncate
+from ipchain.scenario.completing.questions import derive_question, list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
-from ipchain.scenario.sections.answers import named_check
+from ipchain.scenario.sections.answers import find_answering_check
 from ipchain.scenario.sections.comparison import ComparisonPlan
-from ipchain.scenario.sections.questions import parse_question, written_questions
-from ipchain.scenario.switches import row_ids
+from ipchain.scenario.sections.questions import list_question_blocks, parse_question
+from ipchain.scenario.switches import list_switchable_ids
 
 
 def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
@@ -29,40 +29,42 @@ def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
                 override, scenario.compare, scenario.overrides[index + 1 :]
             )
         if reason:
-            yield ignored_override(override, reason)
+            yield build_ignored_override_warning(override, reason)
 
 
-def ignored_override(override: str, reason: str) -> Problem:
+def build_ignored_override_warning(override: str, reason: str) -> Problem:
     """Build the warning that one `path=value` override has no effect."""
-    position = Position(Source(OPTION, (override,)), 1, 1, max(1, len(override.partition("=")[0])))
-    return Problem(IGNORED, position, f"'{truncate(override)}' has no effect: {reason}")
+    position = Position(Source(OVERRIDE_SOURCE, (override,)), 1, 1, max(1, len(override.partition("=")[0])))
+    return Problem(IGNORED_OPTION_CODE, position, f"'{truncate(override)}' has no effect: {reason}")
 
 
-def keys_of(override: str) -> list[str]:
+def split_override_path(override: str) -> list[str]:
     """Split the path of a `path=value` into its keys."""
     return override.partition("=")[0].strip().split(".")
 
 
 def asks_for_changes(override: str) -> bool:
     """Tell whether an override lists changes under `but_for`, or names a central database."""
-    key = keys_of(override)[0]
+    key = split_override_path(override)[0]
     return (key == "ask" and "but_for" in override) or (key == "answers" and "central" in override)
 
 
-def as_left_out(errors: Iterable[Problem]) -> list[Problem]:
+def downgrade_question_errors(errors: Iterable[Problem]) -> list[Problem]:
     """Turn the errors of questions that an override, a switch or an extending file made invalid into advice."""
-    return [Problem(IGNORED, error.spot, f"a part of 'ask' is left out: {error.message}") for error in errors]
+    return [
+        Problem(IGNORED_OPTION_CODE, error.spot, f"a part of 'ask' is left out: {error.message}") for error in errors
+    ]
 
 
-def switched_off_questions(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+def find_switched_off_questions(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
     """Find the questions whose subject is switched off."""
     if scenario.written is None:
         return
     lost_questions = {replace(question, but_for=()) for question in scenario.written.ask}
     lost_questions -= {replace(question, but_for=()) for question in scenario.ask}
-    for block in written_questions(top):
+    for block in list_question_blocks(top):
         if parse_question(block) in lost_questions:
-            yield Problem(IGNORED, block.spot, "this question is not asked: its step is switched off")
+            yield Problem(IGNORED_OPTION_CODE, block.spot, "this question is not asked: its step is switched off")
 
 
 def _find_switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
@@ -70,37 +72,41 @@ def _find_switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterat
         return
     lost_changes = {change for question in scenario.written.ask for change in question.but_for}
     lost_changes -= {change for question in scenario.ask for change in question.but_for}
-    for block in written_questions(top):
+    for block in list_question_blocks(top):
         for leaf in block.items("but_for"):
             if isinstance(leaf, Leaf) and leaf.text in lost_changes:
                 message = f"the change '{truncate(leaf.text)}' is not run: what it needs is switched off"
-                yield Problem(IGNORED, leaf.spot, message)
+                yield Problem(IGNORED_OPTION_CODE, leaf.spot, message)
 
 
 def _find_ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
     written = scenario.written or scenario
-    check = named_check(top)
+    check = find_answering_check(top)
     # A resolved file repeats `answers` beside `ask`, and cells may have the expectation that the baseline lacks.
     may_be_unused = bool(written.ask or scenario.compare)
-    if check is not None and (check.spot.source.name == OPTION or not may_be_unused):
+    if check is not None and (check.spot.source.name == OVERRIDE_SOURCE or not may_be_unused):
         reason = _explain_unused_check(check.text, written)
         if reason:
-            yield Problem(IGNORED, check.spot, f"'{truncate(check.text)}' does not give the question: {reason}")
+            yield Problem(
+                IGNORED_OPTION_CODE, check.spot, f"'{truncate(check.text)}' does not give the question: {reason}"
+            )
 
     block = top.block("answers")
     if block is None:
         return
     # Every resolved file states `if_holds`, so only an override of it is a request.
     if_holds = block.leaf("if_holds")
-    if if_holds and if_holds.spot.source.name == OPTION:
-        yield Problem(IGNORED, if_holds.spot, "'if_holds' has no effect: the question decides what 'Yes' means")
+    if if_holds and if_holds.spot.source.name == OVERRIDE_SOURCE:
+        yield Problem(
+            IGNORED_OPTION_CODE, if_holds.spot, "'if_holds' has no effect: the question decides what 'Yes' means"
+        )
 
     central = block.leaf("central")
     if central and scenario.compare is None:
         change = f"central={central.value}"
-        if change not in questions_of(scenario)[0].but_for:
+        if change not in list_questions(scenario)[0].but_for:
             message = f"the story is not run with a central database at {central.value}: its question is left out"
-            yield Problem(IGNORED, central.spot, message, "", (f"Write 'but_for: {change}' under 'ask'.",))
+            yield Problem(IGNORED_OPTION_CODE, central.spot, message, "", (f"Write 'but_for: {change}' under 'ask'.",))
 
 
 def _explain_unused_check(check_id: str, scenario: Scenario) -> str:
@@ -110,7 +116,7 @@ def _explain_unused_check(check_id: str, scenario: Scenario) -> str:
     expectation = next((expectation for expectation in scenario.expect if expectation.id == check_id), None)
     if expectation is None:
         return "the scenario no longer has this expectation"
-    if question_of_check(expectation, scenario) is None:
+    if derive_question(expectation, scenario) is None:
         return f"no question corresponds to '{expectation.kind}'"
     return ""
 
@@ -119,10 +125,10 @@ def _explain_switched_off(override: str, scenario: Scenario) -> str:
     """Explain why a switch leaves the override without effect. Return an empty string if none does."""
     if scenario.written is None:
         return ""
-    keys = keys_of(override)
+    keys = split_override_path(override)
     if keys[0] == "expect":
         return "expectations are not checked while a switch is off"
-    removed_rows = set(row_ids(scenario.written)) - set(row_ids(scenario))
+    removed_rows = set(list_switchable_ids(scenario.written)) - set(list_switchable_ids(scenario))
     if keys[0] in {"steps", "faults", "load"} and keys[1:] and keys[1] in removed_rows:
         return f"'{keys[1]}' is switched off"
     for name in scenario.switched_off:
@@ -133,7 +139,7 @@ def _explain_switched_off(override: str, scenario: Scenario) -> str:
 
 def _explain_ignored_in_comparison(override: str, plan: ComparisonPlan, later_overrides: Sequence[str]) -> str:
     """Explain why a comparison ignores the override. Return an empty string if it does not."""
-    keys = keys_of(override)
+    keys = split_override_path(override)
     if keys == ["seed"]:
         return "a comparison takes its seeds from 'compare.seeds' or --seeds"
     if asks_for_changes(override):
@@ -146,7 +152,7 @@ def _explain_ignored_in_comparison(override: str, plan: ComparisonPlan, later_ov
         return f"no cell has the variant '{keys[2]}'"
 
     # A sweep makes its variants from what was set before it.
-    swept_axes = {keys_of(later)[1] for later in later_overrides if later.startswith("variants.")}
+    swept_axes = {split_override_path(later)[1] for later in later_overrides if later.startswith("variants.")}
     for axis in plan.axes:
         if keys[0] in axis.sets and axis.key not in swept_axes:
             return f"a variant of '{axis.key}' that sets '{keys[0]}' replaces it"

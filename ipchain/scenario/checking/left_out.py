@@ -14,22 +14,22 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.governance.motions import Upgrade
-from ipchain.governance.settings import settings_in
+from ipchain.governance.settings import parse_settings_change
 from ipchain.rights import clauses
-from ipchain.rights.acts import kind_of
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION
-from ipchain.rights.law import law_in
+from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import goods_overlap
 from ipchain.scenario.checking.story import Story
-from ipchain.scenario.data.law_editions import edition_of
+from ipchain.scenario.data.law_editions import get_edition
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import law_of_2027, offices_abroad, publishes
+from ipchain.scenario.parts import find_shared_records_law, list_offices_abroad, shares_records
 from ipchain.scenario.sections.expectations import Outcome
 from ipchain.scenario.sections.law_expectations import LegalEffect, Owed
-from ipchain.scenario.sections.link_motions import drafted
+from ipchain.scenario.sections.link_motions import parse_link_draft
 from ipchain.scenario.sections.steps import Assign, Challenge, Extend, License, Pledge, Propose, Step
 from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
@@ -79,7 +79,7 @@ class Omission(Struct, frozen=True):
     built_by: clauses.Clause | None = None
 
 
-def left_out(
+def describe_omissions(
     scenario: Scenario, reasons: Mapping[str, str] | None = None, days_late: Mapping[str, int] | None = None
 ) -> Iterator[Sentence]:
     """Describe each simplification that could change the scenario's answer, with the steps that it affects.
@@ -103,7 +103,7 @@ def left_out(
 
         description = _say(omission.key)
         if omission.built_by:
-            edition = edition_of(scenario.law)
+            edition = get_edition(scenario.law)
             description = _say("in-old-law", what=description, law=edition, new=omission.built_by.since)
         quoted_ids = (answer_clause("quoted", name=step_id) for step_id in dict.fromkeys(step_ids))
         yield _say("touched", what=description, steps=join_with_and(quoted_ids))
@@ -166,7 +166,9 @@ def _find_steps_with_deadline(story: Story) -> Iterator[Step]:
         filing = story.filings.get(step.id)
         claims_earlier_right = filing is not None and bool(filing.priority_of or filing.transforms)
         is_national_phase = step.verb == "extend" and story.kind_by_right.get(step.right) in _INVENTIONS
-        if story.day_by_step[step.id] and (claims_earlier_right or is_national_phase or kind_of(step.verb).has_period):
+        if story.day_by_step[step.id] and (
+            claims_earlier_right or is_national_phase or get_act_kind(step.verb).has_period
+        ):
             yield step
 
 
@@ -232,7 +234,7 @@ def _find_conversions(story: Story) -> Iterator[Step]:
     """Find the filings in a member state that follow an act at the EUIPO which ends the same mark there."""
     end_index_by_right: dict[str, int] = {}
     for step in story.steps:
-        if step.office == "EM" and kind_of(step.verb).can_end and getattr(step.act, "upheld", True):
+        if step.office == "EM" and get_act_kind(step.verb).can_end and getattr(step.act, "upheld", True):
             end_index_by_right.setdefault(step.right, story.index_by_step[step.id])
     if not end_index_by_right:
         return
@@ -331,7 +333,7 @@ def _find_ends_of_basic_marks(story: Story) -> Iterator[Step]:
     """Find the acts that can end a mark at the office from which it was extended."""
     extensions = story.select("extend", kinds={Kind.TRADE_MARK})
     basic_marks = {(step.right, _get_named_office(step)) for step in extensions}
-    ending_steps = story.find_later(extensions, lambda step: kind_of(step.verb).can_end)
+    ending_steps = story.find_later(extensions, lambda step: get_act_kind(step.verb).can_end)
     return (step for step in ending_steps if (step.right, _get_named_office(step)) in basic_marks)
 
 
@@ -460,13 +462,13 @@ def _find_rival_deals(story: Story, *, only_partial: bool = False) -> Iterator[S
 def _find_acts_needing_consent(story: Story) -> Iterator[Step]:
     """Find the acts that need the consent of co-owners, after a share of the right was assigned."""
     share_assignments = (step for step in story.steps if isinstance(step.act, Assign) and step.act.share != 1)
-    return story.find_later(share_assignments, lambda step: kind_of(step.verb).needs_consent)
+    return story.find_later(share_assignments, lambda step: get_act_kind(step.verb).needs_consent)
 
 
 def _find_checked_effects(story: Story) -> Iterator[Step]:
     """Find the steps whose legal effect is checked, if they are forged, or their right may end, or a year passes."""
     checked_ids = {check.step for check in story.checks if isinstance(check, LegalEffect)}
-    ending_rights = {step.right for step in story.steps if kind_of(step.verb).can_end}
+    ending_rights = {step.right for step in story.steps if get_act_kind(step.verb).can_end}
     for step in story.steps:
         if step.id not in checked_ids:
             continue
@@ -479,9 +481,9 @@ def _find_checked_effects(story: Story) -> Iterator[Step]:
 
 def _find_unshared_changes(story: Story) -> Iterator[Step]:
     """Find the extensions to another ledger and the later changes to such rights, if links publish no records."""
-    if not story.scenario.ledgers or publishes(story.scenario):
+    if not story.scenario.ledgers or shares_records(story.scenario):
         return
-    crossings = [step for step in story.steps if offices_abroad(step, story.scenario)]
+    crossings = [step for step in story.steps if list_offices_abroad(step, story.scenario)]
     yield from (step for step in crossings if step.verb == "extend" and story.count_days_after(step))
     yield from story.find_later(crossings, lambda step: bool(step.right) and step.verb not in _HARMLESS_AFTER_CROSSING)
 
@@ -490,9 +492,9 @@ def _find_ineffective_upgrades(story: Story) -> Iterator[Step]:
     """Find the proposed upgrades that are only recorded."""
     for step in story.steps:
         content = step.act.content if isinstance(step.act, Propose) else None
-        if not isinstance(content, Upgrade) or law_in(content.version) or any(drafted(content)):
+        if not isinstance(content, Upgrade) or parse_law_version(content.version) or any(parse_link_draft(content)):
             continue
-        changes_settings = settings_in(content.version) and law_of_2027(story.scenario)
+        changes_settings = parse_settings_change(content.version) and find_shared_records_law(story.scenario)
         if not changes_settings:
             yield step
 

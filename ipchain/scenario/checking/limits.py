@@ -16,36 +16,36 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import DAY, SECOND, Micros
-from ipchain.scenario.data.offices import MOST_OFFICES
+from ipchain.scenario.data.offices import MAX_OFFICES
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.consensus import Consensus
-from ipchain.scenario.sections.network import delays_between
+from ipchain.scenario.sections.network import compute_delays
 from ipchain.scenario.sections.steps import Load
 
 
-def entry_takes_us(consensus: Consensus, delay_us: Micros) -> Fraction:
+def compute_time_per_entry_us(consensus: Consensus, delay_us: Micros) -> Fraction:
     """Compute the microseconds per entry when all blocks are full and a message takes `delay_us`."""
     settings = consensus.settings
     block_gap_us = max(settings.block_interval_us, MODELS[consensus.model].busy_delays * delay_us)
     return Fraction(block_gap_us, settings.block_size)
 
 
-def at_most_a_second(scenario: Scenario) -> Fraction | None:
+def compute_max_throughput(scenario: Scenario) -> Fraction | None:
     """Compute an upper bound on entries per second from the fastest link. Return None if there is no bound."""
-    entry_us = entry_takes_us(scenario.consensus, min(_delays(scenario), default=0))
+    entry_us = compute_time_per_entry_us(scenario.consensus, min(_list_validator_delays(scenario), default=0))
     return SECOND / entry_us if entry_us else None
 
 
-def backlog_entry_us(scenario: Scenario) -> Fraction:
+def compute_backlog_entry_us(scenario: Scenario) -> Fraction:
     """Compute the microseconds per queued entry when every message takes the slowest link and a disk write."""
     network = scenario.network
-    delay_us = max(_delays(scenario), default=0)
+    delay_us = max(_list_validator_delays(scenario), default=0)
     jitter_us = int(delay_us * network.jitter.share) + (network.jitter.absolute_us or 0)
-    return entry_takes_us(scenario.consensus, delay_us + jitter_us + network.disk_us)
+    return compute_time_per_entry_us(scenario.consensus, delay_us + jitter_us + network.disk_us)
 
 
-def most_a_second(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
+def find_peak_load(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
     """Find the highest combined rate of the loads, per second, and the load with whose start it is reached."""
     all_loads = tuple(loads)
     rate_changes: defaultdict[Micros, Fraction] = defaultdict(Fraction)
@@ -63,27 +63,27 @@ def most_a_second(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
     return rate_by_time[peak_load.from_us], peak_load
 
 
-def _delays(scenario: Scenario) -> Iterable[Micros]:
+def _list_validator_delays(scenario: Scenario) -> Iterable[Micros]:
     members = [office for office in scenario.offices if office.code in scenario.consensus.members]
-    return delays_between(members, scenario.network).values()
+    return compute_delays(members, scenario.network).values()
 
 
-MOST_STEPS: Final = 2_000
-MOST_FAULTS: Final = 2_000
-MOST_REQUESTS: Final = 200_000
+MAX_STEPS: Final = 2_000
+MAX_FAULTS: Final = 2_000
+MAX_REQUESTS: Final = 200_000
 LONGEST_RUN_US: Final[Micros] = 30 * DAY
 
 
-def check_caps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+def check_size_limits(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report a scenario that needs `--allow-large` (E604)."""
     fault_count = len(scenario.faults) + sum(chaos.count for chaos in scenario.chaos)
     voting_requests = scenario.voting.requests if scenario.voting else 0
     sizes = (
-        ("offices", len(scenario.offices), MOST_OFFICES, "offices"),
-        ("steps", len(scenario.steps), MOST_STEPS, "steps"),
-        ("faults", fault_count, MOST_FAULTS, "faults"),
-        ("load", requests_of(scenario), MOST_REQUESTS, "requests of background load"),
-        ("motions", voting_requests, MOST_REQUESTS, "motions and ballots"),
+        ("offices", len(scenario.offices), MAX_OFFICES, "offices"),
+        ("steps", len(scenario.steps), MAX_STEPS, "steps"),
+        ("faults", fault_count, MAX_FAULTS, "faults"),
+        ("load", count_load_requests(scenario), MAX_REQUESTS, "requests of background load"),
+        ("motions", voting_requests, MAX_REQUESTS, "motions and ballots"),
     )
     for key, count, limit, noun in sizes:
         if count > limit:
@@ -94,12 +94,12 @@ def check_caps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) ->
         _report_too_large(top, "duration", message, report)
 
 
-def requests_of(scenario: Scenario) -> int:
+def count_load_requests(scenario: Scenario) -> int:
     """Count the requests that all background load makes in a run, on average."""
-    return sum(requests_until(load, scenario.duration_us) for load in scenario.load)
+    return sum(count_requests_until(load, scenario.duration_us) for load in scenario.load)
 
 
-def requests_until(load: Load, until_us: Micros) -> int:
+def count_requests_until(load: Load, until_us: Micros) -> int:
     """Count the requests that a load makes up to a time, on average. Listed acts and renewals always count in full."""
     if load.renewals:
         return 2 * load.renewals.count
@@ -116,5 +116,5 @@ def requests_until(load: Load, until_us: Micros) -> int:
 
 def _report_too_large(top: ParsedMapping, key: str, message: str, report: ProblemReport) -> None:
     value = top.fields.get(key)
-    position = value.spot if key == "duration" and value is not None else top.position_of(key)
+    position = value.spot if key == "duration" and value is not None else top.locate_key(key)
     report.add("E604", position, message, "write less, or run it with '--allow-large'")

@@ -12,11 +12,11 @@ from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.describing.vote_forecast import forecast_votes
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
-from ipchain.scenario.sections.link_motions import change_of, drafted
+from ipchain.scenario.sections.link_motions import parse_link_change, parse_link_draft
 from ipchain.scenario.sections.steps import Jump, Move, Propose, Step
 from ipchain.sentences.amounts import format_count
 
@@ -47,7 +47,7 @@ def advise_on_links(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
 
 def _forecast_adopted_motions(scenario: Scenario) -> Iterator[_AdoptedMotion]:
     steps_by_id = {step.id: step for step in scenario.steps}
-    for ledger_scenario in ledgers_of(scenario):
+    for ledger_scenario in split_by_ledger(scenario):
         # The steps of other ledgers stay as empty jumps, because this ledger's steps may wait for them.
         steps = tuple(
             step if step.ledger == ledger_scenario.ledger else structs.replace(step, act=Jump(Term()))
@@ -65,16 +65,16 @@ def _find_signer_shortages(
 
     `drops_notaries` is true if an expelled office ceases to be a notary. Otherwise that is warned about too.
     """
-    receiver = link.peer_of(sender.name)
+    receiver = link.get_peer(sender.name)
     members = set(sender.consensus.members)
     non_validators = sender.governance.constitution.non_validators
-    notaries = link.signers_of(sender)
+    notaries = link.list_signers(sender)
     expelled: set[OfficeId] = set()
     requested_signatures = 0  # until a motion of the receiver sets a number
     had_enough_signers = True
 
     for _, step, content in motions:
-        change = change_of(content)
+        change = parse_link_change(content)
         is_by_sender = step.ledger == sender.name
         if is_by_sender and isinstance(content, ExpelOffice):
             members.discard(content.office)
@@ -109,13 +109,13 @@ def _find_early_releases(scenario: Scenario, motions: list[_AdoptedMotion]) -> I
     steps_by_id = {step.id: step for step in scenario.steps}
     offices_by_ledger = {ledger.name: ledger.offices for ledger in scenario.ledgers}
     for decided_at_us, step, content in motions:
-        key, move_id = drafted(content)
+        key, move_id = parse_link_draft(content)
         move = steps_by_id.get(move_id) if key == "releases" else None
         if move is None or not isinstance(move.act, Move):
             continue
 
         own_links = (link for link in scenario.links if move.ledger in link.between)
-        link = next(link for link in own_links if move.act.to_office in offices_by_ledger[link.peer_of(move.ledger)])
+        link = next(link for link in own_links if move.act.to_office in offices_by_ledger[link.get_peer(move.ledger)])
         expiry_us = (move.at_us or 0) + link.expires_us
         if decided_at_us < expiry_us:
             result = "it will be refused" if clauses.SHARED_RECORDS.is_in(scenario.law) else "there may be two titles"

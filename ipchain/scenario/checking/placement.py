@@ -11,17 +11,23 @@ from typing import Final, TypeVar
 
 from ipchain.names import OfficeId
 from ipchain.problems import Position, has_errors
-from ipchain.rights.acts import verbs_where
-from ipchain.scenario.checking.texts_abroad import readers_in
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, leaves
+from ipchain.rights.acts import list_verbs_where
+from ipchain.scenario.checking.texts_abroad import find_text_readers
+from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
 from ipchain.scenario.reading.scalars import Moment
-from ipchain.scenario.sections.expectations import LINK_GUARANTEES, Expectation
+from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.faults import Chaos, Fault
-from ipchain.scenario.sections.identities import HOLDER_VERBS, is_for_the_registry, registries_in, without_registry
-from ipchain.scenario.sections.ledgers import LedgerLink, check_name, link_between
-from ipchain.scenario.sections.link_motions import ABOUT_A_LINK
-from ipchain.scenario.sections.metric_words import LINK_METRICS, PAID
-from ipchain.scenario.sections.steps import Load, Step, with_ids
+from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
+from ipchain.scenario.sections.identities import (
+    HOLDER_VERBS,
+    is_for_the_registry,
+    list_candidate_ledgers,
+    list_registries,
+)
+from ipchain.scenario.sections.ledgers import LedgerLink, check_ledger_or_link_name, find_link_between
+from ipchain.scenario.sections.link_motions import LINK_DRAFT_KEYS
+from ipchain.scenario.sections.metric_words import LINK_METRICS, OFFICE_COST_METRICS
+from ipchain.scenario.sections.steps import Load, Step, assign_ids
 from ipchain.suggestions import format_short_list
 
 Entry = TypeVar("Entry", Step, Load, Fault, Chaos, Expectation)
@@ -30,7 +36,7 @@ SECTIONS: Final = ("steps", "load", "faults", "expect")
 ALL_LEDGERS: Final = ""
 """The ledger of an entry that belongs to no single one: a relay fault, or a check over all ledgers."""
 
-_RECOGNISABLE_VERBS: Final = verbs_where(lambda act: act.is_recognisable)
+_RECOGNISABLE_VERBS: Final = list_verbs_where(lambda act: act.is_recognisable)
 _PACKET_STAGES: Final = ("sent", "taken")
 _NOUN_BY_SECTION: Final = {"steps": "step", "load": "load", "faults": "fault", "expect": "expectation"}
 _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "selection"})
@@ -74,14 +80,14 @@ def _find_crossing_keyword(block: ParsedMapping) -> str:
     for group in (block.block("propose"), block.block("mix")):
         if group:
             words.extend(group.key_positions)
-    crossing_keywords = {"move", "link", *_PACKET_STAGES, *ABOUT_A_LINK}
+    crossing_keywords = {"move", "link", *_PACKET_STAGES, *LINK_DRAFT_KEYS}
     return next((word for word in words if word in crossing_keywords), None) or ""
 
 
 def _limits_highest_cost(block: ParsedMapping) -> bool:
     """Return whether the entry caps the highest cost of any office. Such a limit holds if it holds on every ledger."""
     limit = block.block("limit")
-    if limit is None or limit.get("metric", str) not in PAID or "at_office" in limit.fields:
+    if limit is None or limit.get("metric", str) not in OFFICE_COST_METRICS or "at_office" in limit.fields:
         return False
     is_upper_bound = "below" in limit.fields or "at_most" in limit.fields
     return is_upper_bound and limit.get("stat", str) in {None, "max"}
@@ -104,7 +110,7 @@ class Placement:
         self._offices_by_ledger = seats
         self._links = links
         self._report = report
-        self._registry = next(iter(registries_in(top)), "")
+        self._registry = next(iter(list_registries(top)), "")
         """The ledger that serves as identity registry; empty if there is none."""
         self._all_offices = {office for offices in seats.values() for office in offices}
         self._ledger_by_id: dict[str, str] = {}
@@ -131,7 +137,7 @@ class Placement:
         for fault in self.entries["faults"]:
             self._check_relay_fault(fault)
 
-    def in_file_order(self, section: str, entries: Iterable[Entry]) -> tuple[Entry, ...]:
+    def sort_in_file_order(self, section: str, entries: Iterable[Entry]) -> tuple[Entry, ...]:
         """Sort the values that the ledgers have read from a section into the order of the file."""
         index_by_id = {_get_id(block): index for index, block in enumerate(self.entries[section])}
         return tuple(sorted(entries, key=lambda entry: index_by_id[entry.id]))
@@ -147,7 +153,7 @@ class Placement:
         positions = {key: position for key, position in top.key_positions.items() if key in fields}
         for section, blocks in self.entries.items():
             own_blocks = tuple(block for block in blocks if (block.get("ledger", str) or ALL_LEDGERS) == ledger)
-            fields[section] = ParsedList(top.position_of(section), own_blocks)
+            fields[section] = ParsedList(top.locate_key(section), own_blocks)
 
         if ledger == ALL_LEDGERS:
             fields = {key: value for key, value in fields.items() if key not in {"consensus", "governance"}}
@@ -170,7 +176,7 @@ class Placement:
         details = block.block("partition")
         written_groups = (details or block).items("groups") or block.items("partition")
         groups = [group for group in written_groups if isinstance(group, ParsedList)]
-        side_by_office = {leaf.text: side for side, group in enumerate(groups) for leaf in leaves(group)}
+        side_by_office = {leaf.text: side for side, group in enumerate(groups) for leaf in iter_leaves(group)}
         if "ledger" in block.fields or self._are_on_one_ledger(side_by_office):
             return [block]
         if details and "every" in details.fields:
@@ -181,7 +187,7 @@ class Placement:
         for ledger, offices in self._offices_by_ledger.items():
             sides_by_ledger[ledger] = {side_by_office.get(office, -1) for office in offices}
             filtered_groups = (_filter_offices(group, offices) for group in groups)
-            own_groups = tuple(group for group in filtered_groups if any(leaves(group)))
+            own_groups = tuple(group for group in filtered_groups if any(iter_leaves(group)))
             if len(own_groups) > 1:
                 partition = _replace_verb(block, "partition", ParsedList(block.spot, own_groups))
                 parts.append(_set_default(partition, "ledger", ledger))
@@ -216,7 +222,9 @@ class Placement:
         """Choose the ledger of one entry, which messages call `noun`. Return None after an error."""
         report = self._report
         written_ledger = block.leaf("ledger")
-        if written_ledger is not None and not check_name(written_ledger, "ledger", self._offices_by_ledger, report):
+        if written_ledger is not None and not check_ledger_or_link_name(
+            written_ledger, "ledger", self._offices_by_ledger, report
+        ):
             return None
         keyword = _find_link_keyword(block)
         if keyword and keyword != "recognise":
@@ -236,7 +244,7 @@ class Placement:
             return ALL_LEDGERS
 
         # Each named office or step narrows the candidates. The readers of a text come last, and may be on any ledger.
-        reader_positions = [leaf.spot for leaf in readers_in(block)]
+        reader_positions = [leaf.spot for leaf in find_text_readers(block)]
         references = list(self._find_references(block))
         first_name = ""
         for name, position, ledgers in sorted(references, key=lambda reference: reference[1] in reader_positions):
@@ -251,7 +259,7 @@ class Placement:
                 report.add("E413", position, message, note)
                 return None
 
-        candidates = without_registry(block, candidates, self._registry)
+        candidates = list_candidate_ledgers(block, candidates, self._registry)
         royalty_ledgers = set(self._find_royalty_ledgers(block))
         candidates = [ledger for ledger in candidates if ledger in royalty_ledgers] or candidates
         if len(candidates) == 1 or block.word == "jump":  # all ledgers have one calendar
@@ -366,7 +374,7 @@ class Placement:
         for code, position in self._find_offices(load.items("to")):
             receivers = self._list_ledgers_of(code)
             possible_links = (
-                link_between(self._links, sender, receiver) for sender in senders for receiver in receivers
+                find_link_between(self._links, sender, receiver) for sender in senders for receiver in receivers
             )
             links = [link for link in possible_links if link]
             if mix and "move" in mix.fields and all(link.proof == "hash-lock" for link in links):
@@ -428,14 +436,14 @@ class Placement:
         elif source_ledger == ledger:
             message = f"'{reference.text}' is on '{ledger}' already"
             self._report.add("E413", reference.spot, message, "name an office of another ledger under 'at_office'")
-        elif link_between(self._links, ledger, source_ledger) is None:
+        elif find_link_between(self._links, ledger, source_ledger) is None:
             self._report_missing_link(reference.spot, ledger, source_ledger)
 
     def _check_route(self, office: Leaf, ledger: str) -> None:
         """Check that exactly one link leads from this ledger to an office of another."""
         receivers = self._list_ledgers_of(office.text)
         receivers = [name for name in receivers if name != self._registry] or receivers
-        linked_receivers = [name for name in receivers if link_between(self._links, ledger, name)]
+        linked_receivers = [name for name in receivers if find_link_between(self._links, ledger, name)]
         if not linked_receivers:
             self._report_missing_link(office.spot, ledger, receivers[0])
         elif len(linked_receivers) > 1:
@@ -468,7 +476,7 @@ class Placement:
 
         links = {link.id: link for link in self._links}
         link_name = motion.leaf("reopens") or motion.leaf("link")
-        if link_name and check_name(link_name, "link", links, self._report):
+        if link_name and check_ledger_or_link_name(link_name, "link", links, self._report):
             link = links[link_name.text]
             if ledger not in link.between:
                 message = f"'{link_name.text}' does not lead to '{ledger}'"
@@ -490,7 +498,7 @@ class Placement:
 
         receiver = move.get("to_office", str)
         hash_lock_links = (link for link in self._links if ledger in link.between and link.proof == "hash-lock")
-        if any(receiver in self._offices_by_ledger[link.peer_of(ledger)] for link in hash_lock_links):
+        if any(receiver in self._offices_by_ledger[link.get_peer(ledger)] for link in hash_lock_links):
             message = "a title under a hash lock comes back by the clock, and no motion releases it"
             self._report.add("E209", release.spot, message, "take the step away")
 
@@ -499,7 +507,11 @@ class Placement:
         details = fault.block("relay")
         link_name = details.leaf("link") if details else None
         links = {link.id: link for link in self._links}
-        if details is None or link_name is None or not check_name(link_name, "link", links, self._report):
+        if (
+            details is None
+            or link_name is None
+            or not check_ledger_or_link_name(link_name, "link", links, self._report)
+        ):
             return
         link = links[link_name.text]
 
@@ -549,7 +561,7 @@ def _fill_in_ids(top: ParsedMapping, section: str) -> list[ParsedMapping]:
     prefixes = {"steps": "step", "load": "load", "faults": "fault", "expect": "check"}
     ordinary_blocks = [block for block in blocks if block.word != "chaos"]
     chaos_blocks = [block for block in blocks if block.word == "chaos"]
-    named_blocks = [*with_ids(ordinary_blocks, prefixes[section]), *with_ids(chaos_blocks, "chaos")]
+    named_blocks = [*assign_ids(ordinary_blocks, prefixes[section]), *assign_ids(chaos_blocks, "chaos")]
     entries = [_set_default(block, "id", name) for name, block in named_blocks]
 
     if section == "steps":
@@ -590,7 +602,7 @@ def _find_own_values(block: ParsedMapping) -> Iterator[Value]:
 
 
 def _find_named_steps(block: ParsedMapping) -> Iterator[Leaf]:
-    return (leaf for value in _find_own_values(block) for leaf in leaves(value) if leaf.kind == "step")
+    return (leaf for value in _find_own_values(block) for leaf in iter_leaves(value) if leaf.kind == "step")
 
 
 def _filter_offices(offices: Value, codes: Sequence[str]) -> Value:
@@ -598,7 +610,7 @@ def _filter_offices(offices: Value, codes: Sequence[str]) -> Value:
     if isinstance(offices, ParsedMapping):
         positions = {code: position for code, position in offices.key_positions.items() if code in codes}
         return replace(offices, key_positions=positions, fields={code: offices.fields[code] for code in positions})
-    return ParsedList(offices.spot, tuple(leaf for leaf in leaves(offices) if leaf.text in codes))
+    return ParsedList(offices.spot, tuple(leaf for leaf in iter_leaves(offices) if leaf.text in codes))
 
 
 def _quote_names(ledgers: Sequence[str]) -> str:

@@ -10,24 +10,25 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.problems import InvalidValue, Problem
-from ipchain.rights.acts import verbs_where
-from ipchain.scenario.changes import Reread, Unplayable, change_of
-from ipchain.scenario.checking.references import check_code, check_named
-from ipchain.scenario.completing.guarantees import built_in_guarantees
+from ipchain.rights.acts import list_verbs_where
+from ipchain.scenario.changes import Reread, Unplayable, parse_change
+from ipchain.scenario.checking.references import check_name_exists, report_absent_office
+from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of, link_guarantees
+from ipchain.scenario.parts import list_link_guarantees, split_by_ledger
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
-from ipchain.scenario.sections.expectations import LINK_GUARANTEES, Always
-from ipchain.scenario.sections.metric_words import ANY_METRIC, LINK_METRICS, REGISTRY_METRICS
-from ipchain.scenario.sections.questions import Question, parse_question, written_slots
-from ipchain.scenario.sections.steps import ENTERS_NOTHING, Step
-from ipchain.scenario.sections.witness import WITNESS_AGREES, without_witness
+from ipchain.scenario.sections.expectations import Always
+from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
+from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, REGISTRY_METRICS
+from ipchain.scenario.sections.questions import Question, parse_question, read_slot_leaves
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Step
+from ipchain.scenario.sections.witness import WITNESS_AGREES, describe_missing_witness
 from ipchain.suggestions import format_short_list
 
 Slots = Mapping[str, Leaf]
 """The arguments of a question as they are written, by key."""
 
-_VERBS_WITH_LEGAL_EFFECT: Final = tuple(verbs_where(lambda act: act.has_legal_effect))
+_VERBS_WITH_LEGAL_EFFECT: Final = tuple(list_verbs_where(lambda act: act.has_legal_effect))
 _VERBS_BY_KIND: Final = {"legal_effect": _VERBS_WITH_LEGAL_EFFECT, "decision": ("propose",), "power": ("propose",)}
 """For each kind of question, the verbs that its step may have."""
 
@@ -66,7 +67,7 @@ def _check_change(text: str, question: Question, scenarios: Sequence[Scenario], 
     first_problem = None
     for scenario in scenarios:
         try:
-            change_of(text, scenario, question, reread)
+            parse_change(text, scenario, question, reread)
         except Unplayable as error:
             first_problem = first_problem or error.problem
         else:
@@ -76,7 +77,7 @@ def _check_change(text: str, question: Question, scenarios: Sequence[Scenario], 
 
 def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario) -> list[Problem]:
     """List the reasons why the question cannot be asked of this scenario."""
-    slots = written_slots(block)
+    slots = read_slot_leaves(block)
     report = ProblemReport()
     if not slots:
         message = "it does not say whose outcome is asked for"
@@ -85,12 +86,14 @@ def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario)
     if leaf := slots.get("right"):
         _check_right(leaf, scenario, report)
     if leaf := slots.get("by"):
-        check_named(leaf, "E402", "party", [party.id for party in scenario.parties], report, "add it under 'parties'")
+        check_name_exists(
+            leaf, "E402", "party", [party.id for party in scenario.parties], report, "add it under 'parties'"
+        )
     if leaf := slots.get("of") or slots.get("step") or slots.get("proposal"):
         _check_step(leaf, question.kind, scenario, report)
     if leaf := slots.get("deal"):
         deals = dict.fromkeys(step.deal for step in scenario.steps if step.deal)
-        check_named(leaf, "E404", "deal", deals, report, "write 'deal: ...' in the steps that belong to it")
+        check_name_exists(leaf, "E404", "deal", deals, report, "write 'deal: ...' in the steps that belong to it")
     if leaf := slots.get("guarantee"):
         _check_guarantee(leaf, scenario, report)
     if "name" in slots:
@@ -98,7 +101,7 @@ def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario)
 
     offices = tuple(office.code for office in scenario.offices)
     if question.at_office and question.at_office not in offices:
-        check_code(question.at_office, slots["at_office"].spot, offices, report)
+        report_absent_office(question.at_office, slots["at_office"].spot, offices, report)
     if question.as_of is not None and question.as_of < scenario.calendar:
         message = f"{question.as_of} is before the story begins"
         report.add("E302", slots["as_of"].spot, message, f"write {scenario.calendar} or a later day")
@@ -119,7 +122,7 @@ def _check_right(leaf: Leaf, scenario: Scenario, report: ProblemReport) -> None:
     if scenario.holdings:
         # The run tracks only the named rights of a register, and a question must not change the run.
         remedy = "if it stands in the holdings, list it there: '{files: [...], named: [...]}'"
-    check_named(leaf, "E403", "right", rights, report, remedy)
+    check_name_exists(leaf, "E403", "right", rights, report, remedy)
 
 
 def _may_divide_right(step: Step) -> bool:
@@ -144,7 +147,7 @@ def _check_step(leaf: Leaf, kind: str, scenario: Scenario, report: ProblemReport
 
     step = steps.get(leaf.text)
     if step is None:
-        check_named(leaf, "E404", "step", candidates, report, remedy)
+        check_name_exists(leaf, "E404", "step", candidates, report, remedy)
         return
     error_code = "E404" if kind in {"decision", "power"} else "E209"
     message = _describe_mismatch(step, kind, allowed_verbs)
@@ -155,7 +158,7 @@ def _fits_question(step: Step, kind: str) -> bool:
     if kind == "confidential":
         return step.confidential is not None
     if kind == "noticed":
-        return step.verb not in {"jump", *ENTERS_NOTHING}
+        return step.verb not in {"jump", *VERBS_WITHOUT_ENTRY}
     if kind in _VERBS_BY_KIND:
         return step.verb in _VERBS_BY_KIND[kind]
     return step.verb != "jump"
@@ -171,10 +174,10 @@ def _describe_mismatch(step: Step, kind: str, allowed_verbs: str) -> str:
     return f"'{step.id}' is a step with '{step.verb}', which no office answers"
 
 
-def checked_guarantees(scenario: Scenario) -> tuple[str, ...]:
+def list_checked_guarantees(scenario: Scenario) -> tuple[str, ...]:
     """List the guarantees that a run checks: those across ledgers, those of each ledger, then those under `expect`."""
-    across_ledgers = link_guarantees(scenario) if scenario.built_in else ()
-    per_ledger = [name for ledger in ledgers_of(scenario) for name in built_in_guarantees(ledger)]
+    across_ledgers = list_link_guarantees(scenario) if scenario.built_in else ()
+    per_ledger = [name for ledger in split_by_ledger(scenario) for name in list_built_in_guarantees(ledger)]
     expected = [expectation.check.guarantee for expectation in scenario.expect if isinstance(expectation.check, Always)]
     return tuple(dict.fromkeys((*across_ledgers, *per_ledger, *expected)))
 
@@ -183,8 +186,8 @@ def _check_guarantee(leaf: Leaf, scenario: Scenario, report: ProblemReport) -> N
     if leaf.text in LINK_GUARANTEES and not scenario.ledgers:
         _report_needs_several_ledgers(leaf, report)
     elif leaf.text == WITNESS_AGREES and scenario.witness is None:
-        report.add("E209", leaf.spot, *without_witness(leaf.text))
-    elif leaf.text not in checked_guarantees(scenario):
+        report.add("E209", leaf.spot, *describe_missing_witness(leaf.text))
+    elif leaf.text not in list_checked_guarantees(scenario):
         message = f"this scenario does not check '{leaf.text}'"
         report.add("E209", leaf.spot, message, f"add '- always: {leaf.text}' under 'expect'")
 
@@ -197,7 +200,7 @@ def _report_needs_several_ledgers(leaf: Leaf, report: ProblemReport) -> None:
 def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: ProblemReport) -> None:
     """Report a metric that has nothing to measure here, lacks the statistic, or is not measured per office."""
     name = question.name
-    metric = ANY_METRIC[name]
+    metric = ALL_METRICS[name]
     has_motions = scenario.voting or any(step.verb == "propose" for step in scenario.steps)
     has_subject, subject = {
         "": (True, ""),

@@ -9,15 +9,15 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.names import OfficeId
-from ipchain.problems import MOST_PROBLEMS, Edit, Position, truncate
+from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, Position, truncate
 from ipchain.rights.actions import VERBS
 from ipchain.scenario.checking.step_order import check_step_order
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_office_code, names_of, unknown_office
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, index_office_names, is_office_code, report_unknown_office
 from ipchain.scenario.reading.edits import insert_before
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, leaves
+from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
 from ipchain.scenario.reading.scalars import Moment
-from ipchain.scenario.sections.steps.deposits import first_dated
-from ipchain.scenario.yaml.writing import format_inline_list, quoted
+from ipchain.scenario.sections.steps.deposits import find_unfiled_rights
+from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 from ipchain.suggestions import did_you_mean, format_short_list
 
 _TAKES_NO_PART = "{} takes no part in this scenario"
@@ -29,7 +29,7 @@ _FILE_FIRST = "file it with a step 'register', or deposit it with 'kind: work' o
 _OFFICE_KINDS = frozenset({"office", "office-or-all", "office-or-any"})
 _ROLES = frozenset({"leader", "minority", "all"})
 
-FORGED = frozenset({*VERBS, "propose"}) - {"answer"}
+FORGEABLE_VERBS = frozenset({*VERBS, "propose"}) - {"answer"}
 """The verbs that a key thief can forge: those whose entry needs only the office's event key."""
 
 VERBS_OF_NAMED_STEP: Final = {
@@ -93,11 +93,11 @@ def _check_scalars(
     report: ProblemReport,
 ) -> list[Leaf]:
     """Check each scalar according to its kind. Return those that name a party, which are checked together."""
-    scalars = [leaf for section in _list_sections_except_offices(top) for leaf in leaves(section)]
+    scalars = [leaf for section in _list_sections_except_offices(top) for leaf in iter_leaves(section)]
     parties_block = top.block("parties")
     parties = parties_block.key_positions if parties_block else {}
     filed_rights = [leaf.text for leaf in scalars if leaf.kind == "new-right"]
-    rights = dict.fromkeys([*filed_rights, *sorted(first_dated(top))])
+    rights = dict.fromkeys([*filed_rights, *sorted(find_unfiled_rights(top))])
     divided_rights = _find_divided_rights(top)
     steps = {name: verb for name, verb in verbs_by_id.items() if verb != "fault"}
     are_all_verbs_known = all(step.word for step in top.blocks("steps"))
@@ -112,7 +112,7 @@ def _check_scalars(
         if leaf.kind in _OFFICE_KINDS or (leaf.kind == "selection" and isinstance(leaf.value, str)):
             _check_office(leaf, offices, report)
         elif leaf.kind == "home-office":
-            check_code(leaf.text, leaf.spot, (), report)
+            report_absent_office(leaf.text, leaf.spot, (), report)
         elif leaf.kind == "party-or-office" and leaf.text not in parties and leaf.text.isupper():
             _check_office(leaf, offices, report)
         elif leaf.kind in {"party", "party-or-office"}:
@@ -122,14 +122,14 @@ def _check_scalars(
             and are_all_verbs_known
             and not _is_imported_or_divisional(leaf.text, imported_rights, divided_rights)
         ):
-            check_named(leaf, "E403", "right", rights, report, _FILE_FIRST)
+            check_name_exists(leaf, "E403", "right", rights, report, _FILE_FIRST)
         elif leaf.kind == "step":
             remedy = _DEPOSIT_FIRST if leaf.spot in text_positions else _NAME_THE_STEP
-            check_named(leaf, "E404", "step", steps, report, remedy)
+            check_name_exists(leaf, "E404", "step", steps, report, remedy)
         elif leaf.kind == "fault":
-            check_named(leaf, "E404", "fault or step", verbs_by_id, report)
+            check_name_exists(leaf, "E404", "fault or step", verbs_by_id, report)
         elif isinstance(leaf.value, Moment):
-            check_named(replace(leaf, text=leaf.value.name), "E404", "fault or step", verbs_by_id, report)
+            check_name_exists(replace(leaf, text=leaf.value.name), "E404", "fault or step", verbs_by_id, report)
     return party_references
 
 
@@ -165,10 +165,10 @@ def _check_parties(top: ParsedMapping, references: Sequence[Leaf], report: Probl
     for leaf in references:
         if leaf.text in declared.key_positions:
             continue
-        check_named(leaf, "E402", "party", declared.key_positions, report, _DECLARE_PARTY)
+        check_name_exists(leaf, "E402", "party", declared.key_positions, report, _DECLARE_PARTY)
         # If no similar name was suggested, offer an edit that declares the party.
         if report.problems[-1].note == _DECLARE_PARTY and first_party is not None:
-            name = quoted(leaf.text, in_flow=True)
+            name = quote_if_needed(leaf.text, in_flow=True)
             is_list = first_party.before.rstrip().endswith(("[", "-"))
             edits = insert_before(first_party, name if is_list else f"{name}: {{}}")
             report.problems[-1] = replace(report.problems[-1], edits=edits)
@@ -224,10 +224,10 @@ def _check_office(leaf: Leaf, offices: tuple[OfficeId, ...], report: ProblemRepo
         return
     if leaf.kind == "selection" and leaf.text in _ROLES:
         return
-    check_code(leaf.text, leaf.spot, offices, report)
+    report_absent_office(leaf.text, leaf.spot, offices, report)
 
 
-def check_code(code: str, spot: Position, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
+def report_absent_office(code: str, spot: Position, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Report a code that the caller did not find among `offices`: it takes no part, or does not exist (E401).
 
     If `offices` is empty, any code that exists is accepted.
@@ -237,12 +237,12 @@ def check_code(code: str, spot: Position, offices: tuple[OfficeId, ...], report:
             report.add("E401", spot, _TAKES_NO_PART.format(code), f"offices here: {format_short_list(offices)}")
         return
 
-    is_office_name = code.strip().casefold() in names_of()
+    is_office_name = code.strip().casefold() in index_office_names()
     suggestion = "" if is_office_name else did_you_mean(code, offices)
     if suggestion:
         report.add("E401", spot, f"there is no office code '{truncate(code)}'", suggestion)
     else:
-        unknown_office(code, spot, report)
+        report_unknown_office(code, spot, report)
 
 
 def _check_office_keys(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
@@ -260,7 +260,7 @@ def _check_office_keys(top: ParsedMapping, offices: tuple[OfficeId, ...], report
     for mapping in filter(None, keyed_by_office):
         for code, position in mapping.key_positions.items():
             if code not in offices:
-                check_code(code, position, offices, report)
+                report_absent_office(code, position, offices, report)
 
 
 def _check_offices_in_motions(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
@@ -276,10 +276,10 @@ def _check_offices_in_motions(top: ParsedMapping, offices: tuple[OfficeId, ...],
         # An invalid decision has its own error, and may be a misspelt admission.
         may_be_admission = details.get("decision", str) in {"admit-office", None}
         if may_be_admission:
-            check_code(leaf.text, leaf.spot, (), report)
+            report_absent_office(leaf.text, leaf.spot, (), report)
             _advise_on_candidate(leaf.text, offices, report)
         else:
-            check_code(leaf.text, leaf.spot, offices, report)
+            report_absent_office(leaf.text, leaf.spot, offices, report)
 
 
 def _advise_on_candidate(code: str, offices: Sequence[OfficeId], report: ProblemReport) -> None:
@@ -309,7 +309,7 @@ def _check_forged_steps(top: ParsedMapping, report: ProblemReport) -> None:
             continue
 
         office = details.get("at_office", str)
-        if step.word not in FORGED:
+        if step.word not in FORGEABLE_VERBS:
             report.add("E302", signer.spot, f"a thief hands in nothing with '{step.word}'", "take 'signed_by' away")
         elif "confidential" in step.key_positions:
             report.add("E302", signer.spot, "a thief cannot seal a confidential text", "take 'confidential' away")
@@ -370,7 +370,7 @@ def _check_verb(
     report.add("E404", reference.spot, message, remedy, *_advise_known_names(candidates))
 
 
-def check_named(
+def check_name_exists(
     leaf: Leaf, error_code: str, noun: str, names: Collection[str], report: ProblemReport, remedy: str = ""
 ) -> None:
     """Report a name that is not among `names`. Suggest the nearest one, or else `remedy`."""
@@ -378,7 +378,7 @@ def check_named(
         return
     message = f"there is no {noun} '{truncate(leaf.text)}'"
     # A suggestion compares with every name, which is too slow for thousands of errors.
-    suggestion = did_you_mean(leaf.text, names) if len(report.problems) < 5 * MOST_PROBLEMS else ""
+    suggestion = did_you_mean(leaf.text, names) if len(report.problems) < 5 * MAX_PROBLEMS_SHOWN else ""
     report.add(error_code, leaf.spot, message, suggestion or remedy, *_advise_known_names(names))
 
 
@@ -423,7 +423,7 @@ def _check_variant_names(axis: str, value: Value, variants: Sequence[str], repor
     if isinstance(value, ParsedMapping) and value.key_positions:
         references = list(value.key_positions.items())
     else:
-        references = [(leaf.text, leaf.spot) for leaf in leaves(value)]
+        references = [(leaf.text, leaf.spot) for leaf in iter_leaves(value)]
 
     for name, position in references:
         if name not in variants:

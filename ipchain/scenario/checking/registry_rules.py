@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, electorates_over_turns
-from ipchain.governance.fit import offices_needed
-from ipchain.governance.game import game_of
+from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, list_electorates_by_turn
+from ipchain.governance.fit import count_offices_needed
+from ipchain.governance.game import build_voting_game
 from ipchain.names import OfficeId
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.sections.identities import registries_in
-from ipchain.scenario.sections.ledgers import Ledger, LedgerLink, link_between
+from ipchain.scenario.sections.identities import list_registries
+from ipchain.scenario.sections.ledgers import Ledger, LedgerLink, find_link_between
 
 
 def check_registry(
@@ -16,7 +16,7 @@ def check_registry(
 ) -> None:
     """Report a second registry, a missing link and control by one office, each at the registry's `role` key."""
     ledger_blocks = top.block("ledgers")
-    registries = registries_in(top)
+    registries = list_registries(top)
     for name in registries:
         block = ledger_blocks.block(name) if ledger_blocks else None
         assert block is not None, name
@@ -26,7 +26,7 @@ def check_registry(
             continue
 
         for peer in ledgers:
-            if peer != name and link_between(links, name, peer) is None:
+            if peer != name and find_link_between(links, name, peer) is None:
                 message = f"no link joins the registry and '{peer}', so a revoked key would stay valid there"
                 report.add("E610", position, message, f"add '- {{between: [{name}, {peer}]}}' under 'links'")
 
@@ -45,13 +45,13 @@ def _find_single_office_control(
         yield "it orders the entries alone", "give the registry four offices and 'consensus: pbft'"
 
     for link in links:
-        signatures_needed = link.needed(consensus.model, len(link.signers_of(registry)))
+        signatures_needed = link.needed(consensus.model, len(link.list_signers(registry)))
         if registry.name in link.between and (link.signatures or link.notaries) and signatures_needed == 1:
             remedy = "take 'signatures' away" if link.signatures else "name three of its offices under 'notaries'"
             yield f"its signature is enough on '{link.id}'", remedy
-        for kind, test in link.followed_by(registry.name):
-            peer_constitution = ledgers[link.peer_of(registry.name)].governance.constitution
-            if offices_needed(test, constitution.rule_for(kind), len(peer_constitution.members)) == 1:
+        for kind, test in link.list_followed_decisions(registry.name):
+            peer_constitution = ledgers[link.get_peer(registry.name)].governance.constitution
+            if count_offices_needed(test, constitution.rule_for(kind), len(peer_constitution.members)) == 1:
                 for office in _find_sole_deciders(peer_constitution, kind):
                     yield f"it follows what {office} decides alone", f"take '{kind}' out of 'follows'"
 
@@ -62,6 +62,6 @@ def _find_single_office_control(
 
 def _find_sole_deciders(constitution: Constitution, kind: DecisionKind) -> Iterator[OfficeId]:
     """Yield the offices whose vote alone can carry a decision of this kind."""
-    for electorate in electorates_over_turns(constitution, kind):
-        game = game_of(electorate)
+    for electorate in list_electorates_by_turn(constitution, kind):
+        game = build_voting_game(electorate)
         yield from (office for office in electorate.entitled if game.wins((office,)))

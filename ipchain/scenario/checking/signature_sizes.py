@@ -4,7 +4,7 @@ from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.scenario.completing.guarantees import changes_keys
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.sections.costs import MOST_REQUEST_BYTES
+from ipchain.scenario.sections.costs import MAX_REQUEST_BYTES
 
 
 def check_signature_size(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
@@ -13,14 +13,14 @@ def check_signature_size(top: ParsedMapping, scenario: Scenario, report: Problem
     if signature_bytes == SIGNATURE_BYTES:
         return
 
-    position = (top.block("costs") or top).position_of("signature")
+    position = (top.block("costs") or top).locate_key("signature")
     if changes_keys(scenario):
         message = "this story changes a key, and new keys always make Ed25519 signatures of 64 bytes"
         report.add("E209", position, message, "take 'signature' away, or measure it in a story without changes of keys")
 
     for link in scenario.links:
         senders = (ledger for ledger in scenario.ledgers if ledger.name in link.between)
-        signature_count = max(link.needed(sender.consensus.model, len(link.signers_of(sender))) for sender in senders)
-        if signature_count * signature_bytes > MOST_REQUEST_BYTES:
+        signature_count = max(link.needed(sender.consensus.model, len(link.list_signers(sender))) for sender in senders)
+        if signature_count * signature_bytes > MAX_REQUEST_BYTES:
             message = f"a proof on '{link.id}' has {signature_count} signatures, and so many do not fit into an entry"
-            report.add("E302", position, message, f"write at most '{MOST_REQUEST_BYTES // signature_count} B'")
+            report.add("E302", position, message, f"write at most '{MAX_REQUEST_BYTES // signature_count} B'")

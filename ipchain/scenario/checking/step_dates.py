@@ -17,10 +17,10 @@ from ipchain.rights.legal_profile import Term
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.steps import Jump, Step
-from ipchain.scenario.sections.steps.ids import with_ids
+from ipchain.scenario.sections.steps.ids import assign_ids
 
 
-def earliest_moments(steps: tuple[Step, ...]) -> Mapping[str, Micros]:
+def find_earliest_step_times(steps: tuple[Step, ...]) -> Mapping[str, Micros]:
     """Return the earliest time at which each step can be due. Steps that wait on a cycle are left out."""
     steps_by_id = {step.id: step for step in steps}
     earliest_us: dict[str, Micros] = {}
@@ -46,10 +46,10 @@ def earliest_moments(steps: tuple[Step, ...]) -> Mapping[str, Micros]:
     return earliest_us
 
 
-def legal_days(steps: tuple[Step, ...], start: date) -> Mapping[str, date]:
+def estimate_step_dates(steps: tuple[Step, ...], start: date) -> Mapping[str, date]:
     """Return the legal date on which each step is due if the steps take no time, in chronological order."""
     acts = {step.id: step.act for step in steps}
-    earliest_us = earliest_moments(steps)
+    earliest_us = find_earliest_step_times(steps)
 
     dates: dict[str, date] = {}
     today = start
@@ -68,8 +68,8 @@ def legal_days(steps: tuple[Step, ...], start: date) -> Mapping[str, date]:
 
 def with_dated_jumps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> Scenario:
     """Fill in the length of each jump to a date. Report a date that has already passed by then (E503)."""
-    dates = legal_days(scenario.steps, scenario.calendar)
-    step_blocks = dict(with_ids(top.blocks("steps"), "step"))
+    dates = estimate_step_dates(scenario.steps, scenario.calendar)
+    step_blocks = dict(assign_ids(top.blocks("steps"), "step"))
 
     def add_jump_length(step: Step) -> Step:
         if not isinstance(step.act, Jump):
@@ -98,7 +98,7 @@ def _measure_term(start: date, end: date) -> Term:
     return Term(years, months, remainder.days)
 
 
-def latest_start(scenario: Scenario) -> date | None:
+def find_latest_start_date(scenario: Scenario) -> date | None:
     """Return an upper bound on the legal date at block time 0, or None if block times do not bound dates.
 
     An office that executes a block cannot know how many jumps came before it, so the bound includes all of them. Only
@@ -109,14 +109,14 @@ def latest_start(scenario: Scenario) -> date | None:
 
     jumps = [step.act for step in scenario.whole.steps if isinstance(step.act, Jump)]
     days_to_targets = [(jump.to - scenario.calendar).days for jump in jumps if jump.to]
-    days_ahead = max([0, *days_to_targets]) + days_replayed(scenario)
+    days_ahead = max([0, *days_to_targets]) + count_replayed_days(scenario)
     days_ahead += sum(_count_max_days(jump.by) for jump in jumps if not jump.to)
 
     days_left_in_calendar = (LAST_DAY - scenario.calendar).days
     return scenario.calendar + timedelta(days=min(days_ahead, days_left_in_calendar))
 
 
-def days_replayed(scenario: Scenario) -> int:
+def count_replayed_days(scenario: Scenario) -> int:
     """Count the days by which the replayed acts of the loads can advance the calendar."""
     last_days = (load.acts[-1].day for load in scenario.whole.load if load.acts)
     return max(((last_day - scenario.calendar).days for last_day in last_days), default=0)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from ipchain.rights.calendar import add_term
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.checking.times import legal_days
+from ipchain.scenario.checking.step_dates import estimate_step_dates
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import AtEnd, Outcome
 from ipchain.scenario.sections.steps import Jump, Register, Step
@@ -36,7 +36,7 @@ class Story:
         self.kind_by_right |= {filing.right: filing.kind for filing in self.filings.values()}
 
         start = scenario.calendar
-        self.date_by_step = legal_days(scenario.steps, start)
+        self.date_by_step = estimate_step_dates(scenario.steps, start)
         self.day_by_step = {step.id: (self.date_by_step.get(step.id, start) - start).days for step in self.steps}
         """About how many days of the legal calendar have passed before each step."""
 

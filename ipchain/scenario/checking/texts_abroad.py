@@ -8,8 +8,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from ipchain.names import OfficeId
-from ipchain.scenario.parts import hearing_deposits
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, leaves
+from ipchain.scenario.parts import list_ledgers_sharing_deposits
+from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.ledgers import LedgerLink
@@ -18,16 +18,16 @@ from ipchain.scenario.sections.steps import Disclose, Prove, Step
 _READER_KEY_BY_VERB = {"deposit": "to", "disclose": "to", "prove": "at_office", "confidential": "read_by"}
 
 
-def readers_in(entry: ParsedMapping) -> Iterator[Leaf]:
+def find_text_readers(entry: ParsedMapping) -> Iterator[Leaf]:
     """Yield the offices to which a step gives or shows a text, or that an expectation names as its readers."""
     details = entry.block(entry.word) or entry
     reader_key = _READER_KEY_BY_VERB.get(entry.word)
     if reader_key is not None and reader_key in details.fields:
-        yield from leaves(details.fields[reader_key])
+        yield from iter_leaves(details.fields[reader_key])
 
     for confidential in (entry.block("confidential"), details.block("confidential")):
         if confidential is not None and "to" in confidential.fields:
-            yield from leaves(confidential.fields["to"])
+            yield from iter_leaves(confidential.fields["to"])
 
 
 def check_texts_abroad(
@@ -46,13 +46,13 @@ def check_texts_abroad(
         source_step = steps_by_id[step.act.contents_of] if isinstance(step.act, Disclose | Prove) else step
         ledger = step.ledger
 
-        for reader in readers_in(entry):
+        for reader in find_text_readers(entry):
             reader_ledgers = [name for name, offices in offices_by_ledger.items() if reader.text in offices]
             if not source_step.is_deposit and ledger not in reader_ledgers:
                 message = f"{reader.text} is on '{reader_ledgers[0]}', and an encrypted text stays on '{ledger}'"
                 remedy = f"name an office of '{ledger}', or give the text 'erasable: yes'"
                 report.add("E413", reader.spot, message, remedy)
-            elif set(reader_ledgers).isdisjoint(hearing_deposits(links, ledger)):
+            elif set(reader_ledgers).isdisjoint(list_ledgers_sharing_deposits(links, ledger)):
                 message = f"no link that shares deposits leads from '{ledger}' to {reader.text}"
                 remedy = f"link '{ledger}' and '{reader_ledgers[0]}', with 'deposits' in any 'shares'"
                 report.add("E412", reader.spot, message, remedy)

@@ -9,11 +9,9 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.electorate import Rule
 from ipchain.names import MINUTE, Micros
-from ipchain.scenario.checking.step_dates import days_replayed as days_replayed  # noqa: PLC0414 - moved
-from ipchain.scenario.checking.step_dates import earliest_moments as earliest_moments  # noqa: PLC0414 - moved
-from ipchain.scenario.checking.step_dates import latest_start as latest_start  # noqa: PLC0414 - moved
-from ipchain.scenario.checking.step_dates import legal_days as legal_days  # noqa: PLC0414 - moved
-from ipchain.scenario.checking.step_dates import with_dated_jumps as with_dated_jumps  # noqa: PLC0414 - moved
+from ipchain.scenario.checking.step_dates import (
+    find_earliest_step_times,
+)
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
@@ -26,7 +24,7 @@ _TIME_AFTER_LAST_EVENT_US: Final[Micros] = 2 * MINUTE
 """Without `duration`, a run continues this long after its last known event."""
 
 
-def duration_of(top: ParsedMapping) -> Micros:
+def determine_duration(top: ParsedMapping) -> Micros:
     """Return the `duration` of the file, or else the time of its last known event plus two minutes."""
     stated_duration_us = top.get("duration", int)
     if stated_duration_us is not None:
@@ -123,7 +121,7 @@ def _check_event_times(section: str, event: ParsedMapping, duration_us: Micros, 
 
 def _check_waiting_cycles(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report the first step that can never be due, because steps wait for each other (E505)."""
-    earliest_us = earliest_moments(scenario.steps)
+    earliest_us = find_earliest_step_times(scenario.steps)
     blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
     step_ids = {step.id for step in scenario.steps}
     for step in scenario.steps:
@@ -138,7 +136,7 @@ def _check_waiting_cycles(top: ParsedMapping, scenario: Scenario, report: Proble
 
 def _check_deadlines(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report an expectation whose `within` period begins inside the run and ends after it (E502)."""
-    earliest_us = earliest_moments(scenario.steps)
+    earliest_us = find_earliest_step_times(scenario.steps)
     faults = {fault.id: fault for fault in scenario.faults}
     for expectation in top.blocks("expect"):
         within_us = expectation.get("within", int)
@@ -180,4 +178,4 @@ def _check_skip_quiet(top: ParsedMapping, scenario: Scenario, report: ProblemRep
         message = (
             f"quiet time can be skipped only under the built-in models; what '{unsupported[0]}' does then is unknown"
         )
-        report.add("E209", top.position_of("skip_quiet"), message, "take 'skip_quiet' away")
+        report.add("E209", top.locate_key("skip_quiet"), message, "take 'skip_quiet' away")

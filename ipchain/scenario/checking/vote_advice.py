@@ -2,26 +2,26 @@
 
 from contextlib import suppress
 
-from ipchain.governance.amendment import amended
-from ipchain.governance.constitution import KINDS, electorates_over_turns
+from ipchain.governance.amendment import amend_constitution
+from ipchain.governance.constitution import KINDS, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
-from ipchain.governance.game import game_of, rival_groups
+from ipchain.governance.game import build_voting_game, find_disjoint_winning_coalitions
 from ipchain.governance.motions import KIND_OF, AdmitOffice, ChangeRules, Content, Upgrade
-from ipchain.governance.settings import settings_in
+from ipchain.governance.settings import parse_settings_change
 from ipchain.problems import Position
-from ipchain.rights.law import law_in
+from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.references import explain_candidate
-from ipchain.scenario.completing.guarantees import first_schemas
+from ipchain.scenario.completing.guarantees import find_initial_schemas
 from ipchain.scenario.describing.vote_forecast import Forecast, Refusal, forecast_votes
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import law_of_2027
-from ipchain.scenario.reading.figures import format_duration, joined
+from ipchain.scenario.parts import find_shared_records_law
+from ipchain.scenario.reading.figures import format_duration, join_with_and
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.expectations import Decision, Outcome
-from ipchain.scenario.sections.link_motions import change_of, drafted
+from ipchain.scenario.sections.link_motions import parse_link_change, parse_link_draft
 from ipchain.scenario.sections.steps import Propose, Vote
-from ipchain.sentences.reasons import OF_VOTES
+from ipchain.sentences.reasons import VOTE_REASONS
 
 _MAX_NAMED_OFFICES = 6
 """A message gives only the size of a larger group."""
@@ -58,20 +58,20 @@ def _warn_of_ineffective_motions(top: ParsedMapping, scenario: Scenario, report:
 
 def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
     """Return whether a motion is an upgrade that changes no law or setting, or admits an office that does not run."""
-    if any(drafted(content)) or change_of(content):
+    if any(parse_link_draft(content)) or parse_link_change(content):
         return False
-    if isinstance(content, Upgrade) and settings_in(content.version) and law_of_2027(scenario):
+    if isinstance(content, Upgrade) and parse_settings_change(content.version) and find_shared_records_law(scenario):
         return False
     if isinstance(content, AdmitOffice):
         return content.office not in {office.code for office in scenario.offices}
-    return isinstance(content, Upgrade) and not law_in(content.version)
+    return isinstance(content, Upgrade) and not parse_law_version(content.version)
 
 
 def _suggest_schema_syntax(content: Content, scenario: Scenario) -> str:
     """Explain how to name a schema if an upgrade's version seems meant as one. Otherwise return an empty string."""
-    if not isinstance(content, Upgrade) or not law_of_2027(scenario):
+    if not isinstance(content, Upgrade) or not find_shared_records_law(scenario):
         return ""
-    if "schema" in content.version.lower() or first_schemas(scenario):
+    if "schema" in content.version.lower() or find_initial_schemas(scenario):
         return "a schema is the word and a whole number: write 'version: schema 2'"
     return ""
 
@@ -101,7 +101,7 @@ def _warn_of_refusals(top: ParsedMapping, scenario: Scenario, forecast: Forecast
         block = blocks_by_line[refusal.step.line]
         message = f"what {refusal.office} hands in with '{refusal.step.id}' will be refused: {refusal.reason}"
 
-        advice = [OF_VOTES[refusal.reason].text()]
+        advice = [VOTE_REASONS[refusal.reason].text()]
         motion = block.block("propose")
         candidate = motion.get("office", str) if motion else None
         if refusal.reason == "office-is-member" and candidate:
@@ -113,34 +113,37 @@ def _locate_refusal(step_block: ParsedMapping, refusal: Refusal) -> Position:
     """Return the position of the refused ballot, or else that of the whole step."""
     vote = step_block.block("vote")
     ballots = vote.block("ballots") if vote else None
-    return ballots.position_of(refusal.office) if ballots else step_block.spot
+    return ballots.locate_key(refusal.office) if ballots else step_block.spot
 
 
 def warn_of_rival_majorities(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about an initial or proposed voting rule under which two disjoint groups of offices can both win."""
     initial_constitution = scenario.governance.constitution
     governance = top.block("governance")
-    initial_position = governance.position_of("quota") if governance else top.position_of("governance")
+    initial_position = governance.locate_key("quota") if governance else top.locate_key("governance")
     blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
 
     constitutions = [(initial_constitution, initial_position)]
     for step in scenario.steps:
         if isinstance(step.act, Propose) and isinstance(step.act.content, ChangeRules):
             with suppress(GovernanceError):
-                constitutions.append((amended(initial_constitution, step.act.content), blocks_by_line[step.line].spot))
+                constitutions.append(
+                    (amend_constitution(initial_constitution, step.act.content), blocks_by_line[step.line].spot)
+                )
 
     seen_electorates: set[Electorate] = set()
     for constitution, position in constitutions:
-        electorates = (electorate for kind in KINDS for electorate in electorates_over_turns(constitution, kind))
+        electorates = (electorate for kind in KINDS for electorate in list_electorates_by_turn(constitution, kind))
         new_electorates = [electorate for electorate in electorates if electorate not in seen_electorates]
         seen_electorates.update(new_electorates)
 
         for electorate in dict.fromkeys(new_electorates):
-            groups = rival_groups(game_of(electorate))
+            groups = find_disjoint_winning_coalitions(build_voting_game(electorate))
             if not groups:
                 continue
             first, second = (
-                joined(group) if len(group) <= _MAX_NAMED_OFFICES else f"{len(group)} offices" for group in groups
+                join_with_and(group) if len(group) <= _MAX_NAMED_OFFICES else f"{len(group)} offices"
+                for group in groups
             )
             message = f"two groups without a common member can both win: {first} against {second}"
             report.add("W650", position, message, "", "Ask for more than half: 'quota: 1/2' with 'more_than: yes'.")

@@ -6,7 +6,7 @@ The wording is in the section `caption` of the sentence catalogue.
 from collections.abc import Sequence
 from typing import Final, assert_never
 
-from ipchain.adversary.catalogue import DECEITS
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.governance.motions import (
     AdmitOffice,
     ChangeRules,
@@ -18,13 +18,13 @@ from ipchain.governance.motions import (
     SuspendOffice,
     Upgrade,
 )
-from ipchain.governance.settings import settings_in
+from ipchain.governance.settings import parse_settings_change
 from ipchain.governance.tally import CHOICES
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.reading.binding import Group, Scalar
-from ipchain.scenario.reading.figures import decimal_text, format_duration, share_text, term_text
+from ipchain.scenario.reading.figures import format_decimal, format_duration, format_exact_share, format_legal_term
 from ipchain.scenario.sections.faults import (
     BEHAVIOURS,
     Broker,
@@ -47,9 +47,9 @@ from ipchain.scenario.sections.faults import (
     TargetRole,
 )
 from ipchain.scenario.sections.identities import Correction, Enrol
-from ipchain.scenario.sections.link_motions import change_of, drafted
+from ipchain.scenario.sections.link_motions import parse_link_change, parse_link_draft
 from ipchain.scenario.sections.steps import (
-    WORDS,
+    STEP_VERBS,
     Assign,
     Certify,
     Decide,
@@ -79,7 +79,7 @@ from ipchain.sentences.sentence import Section, Sentence
 _say: Final = Section("caption")
 
 
-def step_caption(verb: str, act: StepAction, names: Names, readers: Sequence[OfficeId] = ()) -> str:
+def format_step_caption(verb: str, act: StepAction, names: DisplayNames, readers: Sequence[OfficeId] = ()) -> str:
     """Describe a step in the language of `names`, without a full stop. `readers` may read its confidential text."""
     caption = _describe_step(verb, act, names)
     if readers and not isinstance(act, Deposit):
@@ -87,7 +87,7 @@ def step_caption(verb: str, act: StepAction, names: Names, readers: Sequence[Off
     return caption.text(names.language)
 
 
-def fault_caption(fault: Fault, names: Names) -> str:
+def format_fault_caption(fault: Fault, names: DisplayNames) -> str:
     """Describe a fault in the language of `names`, without a full stop."""
     caption = _describe_fault(fault, names)
     if fault.ledger:
@@ -95,7 +95,7 @@ def fault_caption(fault: Fault, names: Names) -> str:
     return caption.text(names.language)
 
 
-def _describe_step(verb: str, act: StepAction, names: Names) -> Sentence:
+def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
     office = names.office(getattr(act, "at_office", ""))
     match act:
         case Register():
@@ -120,7 +120,7 @@ def _describe_step(verb: str, act: StepAction, names: Names) -> Sentence:
                 assignor=names.party(act.assignor),
                 assignee=names.party(act.assignee),
                 right=act.right,
-                share=share_text(act.share),
+                share=format_exact_share(act.share),
                 office=office,
                 goods=_describe_assignment_scope(act, names),
             )
@@ -152,7 +152,7 @@ def _describe_step(verb: str, act: StepAction, names: Names) -> Sentence:
         case Query():
             return _say("asked", office=office, right=act.right)
         case Jump():
-            return _say("jumps-to", day=str(act.to)) if act.to else _say("jumps", term=term_text(act.by))
+            return _say("jumps-to", day=str(act.to)) if act.to else _say("jumps", term=format_legal_term(act.by))
         case NewStore():
             return _say("new-store", office=office)
         case UpgradeOffice():
@@ -162,14 +162,14 @@ def _describe_step(verb: str, act: StepAction, names: Names) -> Sentence:
         case RotateKey():
             return _say("rotates-key", office=office, which=act.role.value)
         case Propose():
-            return _say("proposes", office=office, purpose=purpose_of(act.content, names))
+            return _say("proposes", office=office, purpose=describe_motion(act.content, names))
         case Vote():
             return _describe_vote(act, names)
         case _:
             return _say(verb, office=office, **_collect_placeholders(verb, act, names))
 
 
-def _describe_vote(vote: Vote, names: Names) -> Sentence:
+def _describe_vote(vote: Vote, names: DisplayNames) -> Sentence:
     ballots = []
     for choice in CHOICES:
         voters = names.of_offices(office for office, ballot in vote.ballots if ballot == choice)
@@ -178,15 +178,15 @@ def _describe_vote(vote: Vote, names: Names) -> Sentence:
     return _say("vote", proposal=vote.proposal, ballots=tuple(ballots))
 
 
-def _describe_assignment_scope(act: Assign, names: Names) -> str:
+def _describe_assignment_scope(act: Assign, names: DisplayNames) -> str:
     """Describe the classes and offices to which an assignment is limited. Empty if it is not limited."""
     goods = _say("for-classes", classes=tuple(act.part_of)) if act.part_of else ""
     return _say("at-offices", goods=goods, offices=names.of_offices(act.territory)) if act.territory else goods
 
 
-def _collect_placeholders(verb: str, act: RightAct, names: Names) -> dict[str, object]:
+def _collect_placeholders(verb: str, act: RightAct, names: DisplayNames) -> dict[str, object]:
     """Collect an act's attributes for its caption, with parties by their names and its classes under `goods`."""
-    shape = WORDS[verb].word.shape
+    shape = STEP_VERBS[verb].word.shape
     assert isinstance(shape, Group), verb
     placeholders = {name: getattr(act, name) for key in shape.fields for name in key.attributes}
     party_attributes = (key.attributes[0] for key in shape.fields if key.shape == Scalar("party"))
@@ -195,7 +195,7 @@ def _collect_placeholders(verb: str, act: RightAct, names: Names) -> dict[str, o
     return placeholders | parties | {"goods": goods}
 
 
-def purpose_of(content: Content, names: Names) -> Sentence:
+def describe_motion(content: Content, names: DisplayNames) -> Sentence:
     """Describe what a motion asks for, such as `suspend Examplia`."""
     match content:
         case AdmitOffice(office):
@@ -210,7 +210,7 @@ def purpose_of(content: Content, names: Names) -> Sentence:
             return _say("weight", office=names.office(office), count=weight)
         case ChangeRules(decision):
             return _say("rule", decision=decision) if decision else _say("rule-of-all")
-        case Upgrade() if change := change_of(content):
+        case Upgrade() if change := parse_link_change(content):
             key = "link"
             if change.notaries:
                 key += "-notaries"
@@ -218,12 +218,12 @@ def purpose_of(content: Content, names: Names) -> Sentence:
                 key += "-signatures"
             notaries = tuple(map(names.office, change.notaries))
             return _say(key, name=change.link, offices=notaries, count=change.signatures)
-        case Upgrade(version) if settings := settings_in(version):
+        case Upgrade(version) if settings := parse_settings_change(version):
             acts = tuple(_say("signatures-for", act=act, count=count) for act, count in settings.endorse)
             purpose = _say("endorse", acts=acts) if acts else _say("schema", version=settings.schema)
             return _say("from-block", purpose=purpose, block=settings.from_block) if settings.from_block else purpose
         case Upgrade(version):
-            key, name = drafted(content)
+            key, name = parse_link_draft(content)
             return _say(key, name=name) if key else _say("version", version=version)
         case RevokeEntry():
             return _say("revoke")
@@ -231,7 +231,7 @@ def purpose_of(content: Content, names: Names) -> Sentence:
             assert_never(content)
 
 
-def _describe_fault(fault: Fault, names: Names) -> Sentence:
+def _describe_fault(fault: Fault, names: DisplayNames) -> Sentence:
     details = fault.what
     match details:
         case Partition():
@@ -252,9 +252,13 @@ def _describe_fault(fault: Fault, names: Names) -> Sentence:
             if details.plus_us:
                 key = "slow-uneven" if details.is_uneven else "slow-plus"
                 return _say(key, where=_describe_affected_links(details, names), time=format_duration(details.plus_us))
-            return _say("slow-times", where=_describe_affected_links(details, names), times=decimal_text(details.times))
+            return _say(
+                "slow-times", where=_describe_affected_links(details, names), times=format_decimal(details.times)
+            )
         case MessageFault():
-            caption = _say(fault.kind, where=_describe_affected_links(details, names), share=share_text(details.share))
+            caption = _say(
+                fault.kind, where=_describe_affected_links(details, names), share=format_exact_share(details.share)
+            )
             if details.burst_us:
                 return _say("bursts", fault=caption, time=format_duration(details.burst_us))
             return caption
@@ -267,7 +271,9 @@ def _describe_fault(fault: Fault, names: Names) -> Sentence:
         case Skew():
             return _describe_with_target(details.target, names, "clock", errors=_describe_clock_errors(details))
         case Byzantine():
-            behaviours = tuple(BEHAVIOURS[name] if name in DECEITS else name for name in details.behaviours)
+            behaviours = tuple(
+                BEHAVIOURS[name] if name in BYZANTINE_BEHAVIOURS else name for name in details.behaviours
+            )
             return _say("dishonest", office=names.office(details.office), ways=behaviours)
         case RelayFault():
             return _describe_relay_fault(details, names)
@@ -277,7 +283,7 @@ def _describe_fault(fault: Fault, names: Names) -> Sentence:
             assert_never(details)
 
 
-def _describe_relay_fault(fault: RelayFault, names: Names) -> Sentence:
+def _describe_relay_fault(fault: RelayFault, names: DisplayNames) -> Sentence:
     relayers = _say("some-relayers" if fault.relayers else "all-relayers", count=fault.relayers, link=fault.link)
     number = fault.relayers or 2  # "all relayers" takes the plural
     if fault.signers:
@@ -285,7 +291,7 @@ def _describe_relay_fault(fault: RelayFault, names: Names) -> Sentence:
     return _say(f"relay-{fault.how}", who=relayers, number=number, time=format_duration(fault.delay_us))
 
 
-def _describe_partition(partition: Partition, names: Names) -> Sentence:
+def _describe_partition(partition: Partition, names: DisplayNames) -> Sentence:
     if partition.isolate is not None:
         return _describe_with_target(partition.isolate, names, "cut-off")
     if partition.unheard is not None:
@@ -312,13 +318,13 @@ def _describe_clock_errors(skew: Skew) -> tuple[Sentence, ...]:
     return tuple(errors)
 
 
-def _describe_affected_links(fault: Clog | Slow | MessageFault, names: Names) -> str:
+def _describe_affected_links(fault: Clog | Slow | MessageFault, names: DisplayNames) -> str:
     if fault.link is not None:
         return _say("between", first=names.office(fault.link[0]), second=names.office(fault.link[1]))
     return "" if fault.target is None else _describe_with_target(fault.target, names, "from-and-to")
 
 
-def _describe_with_target(target: Target, names: Names, key: str, **placeholders: object) -> Sentence:
+def _describe_with_target(target: Target, names: DisplayNames, key: str, **placeholders: object) -> Sentence:
     """Build the sentence `key` about a fault's target. Its placeholder `number` selects singular or plural."""
     if not isinstance(target, TargetRole):
         subject = _say("offices", offices=names.of_offices(target))

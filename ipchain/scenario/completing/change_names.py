@@ -8,10 +8,10 @@ from typing import Final, TypeVar
 
 from ipchain.names import OfficeId
 from ipchain.scenario.changes import Change, is_awaited
-from ipchain.scenario.completing.captions import purpose_of
+from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import term_text
+from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
 from ipchain.scenario.sections.steps import Jump, Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import format_date, join_with_and
@@ -23,14 +23,14 @@ _say: Final = Section("but-for")
 _EQUAL_VOTES: Final = re.compile(r"\{model: *one-office-one-vote, *quota: *([^,{}]+)\}")
 
 
-def change_name(change: Change, scenario: Scenario, names: RunNames) -> Sentence:
+def describe_change(change: Change, scenario: Scenario, names: RunNames) -> Sentence:
     """Describe a change as a phrase. `scenario` is the unchanged one, with its random faults already drawn."""
     if change.kind == "central":
         return _say("central", office=names.office(change.value))
     if change.kind == "setting":
         return _describe_setting_change(change)
 
-    events = join_with_and(row_name(name, scenario, names) for name in change.names)
+    events = join_with_and(describe_event(name, scenario, names) for name in change.names)
     first_step = next((step for step in scenario.steps if step.id == change.names[0]), None)
     if change.kind == "key":
         return _describe_key_change(change, events, first_step, names)
@@ -71,12 +71,12 @@ def _describe_setting_change(change: Change) -> Sentence:
     return _say("setting", key=change.key, value=change.value)
 
 
-def row_name(name: str, scenario: Scenario, names: RunNames) -> Sentence:
+def describe_event(name: str, scenario: Scenario, names: RunNames) -> Sentence:
     """Describe the step, fault or load with this id by a noun phrase that distinguishes it from the others."""
-    return row_names(scenario, names)(name)
+    return build_event_describer(scenario, names)(name)
 
 
-def row_names(scenario: Scenario, names: RunNames) -> Callable[[str], Sentence]:
+def build_event_describer(scenario: Scenario, names: RunNames) -> Callable[[str], Sentence]:
     """Build a function from the id of a step, fault or load to its noun phrase, for many look-ups in one scenario."""
     phrases = dict(_disambiguate(scenario.faults, partial(_describe_fault, names=names), names))
     phrases.update(_disambiguate(scenario.steps, partial(_describe_step, scenario=scenario, names=names), names))
@@ -115,11 +115,11 @@ def _describe_step(step: Step, scenario: Scenario, names: RunNames) -> Sentence:
     if isinstance(act, Vote):
         motion = next(candidate.act for candidate in scenario.steps if candidate.id == act.proposal)
         assert isinstance(motion, Propose), motion
-        return _say("vote", purpose=names.written(partial(purpose_of, motion.content)))
+        return _say("vote", purpose=names.written(partial(describe_motion, motion.content)))
     if isinstance(act, Propose):
-        return _say("motion", purpose=names.written(partial(purpose_of, act.content)))
+        return _say("motion", purpose=names.written(partial(describe_motion, act.content)))
     if isinstance(act, Jump):
-        return _say("wait-until", day=format_date(act.to)) if act.to else _say("wait", term=term_text(act.by))
+        return _say("wait-until", day=format_date(act.to)) if act.to else _say("wait", term=format_legal_term(act.by))
     if step.verb == "pay":
         return _say("payment", act=names.act(step))
     if f"step-{step.verb}" in _say:

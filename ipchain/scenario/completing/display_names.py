@@ -9,7 +9,7 @@ from ipchain.structs import replaceable
 
 
 @replaceable
-class Names(Struct, frozen=True):
+class DisplayNames(Struct, frozen=True):
     """Names by office code and party id, and the language of the sentences that use them."""
 
     offices: Mapping[str, str] = {}

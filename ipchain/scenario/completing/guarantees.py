@@ -9,70 +9,71 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.plugin_model import PluginSettings
-from ipchain.governance.settings import FIRST_SCHEMA, settings_in
+from ipchain.governance.settings import FIRST_SCHEMA, parse_settings_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.expectations import BUILT_IN, Always
+from ipchain.scenario.sections.expectations import Always
 from ipchain.scenario.sections.faults import Byzantine, DiskFault, KeyFault, RelayFault
+from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES
 from ipchain.scenario.sections.ledgers import LedgerLink
-from ipchain.scenario.sections.link_motions import change_of
+from ipchain.scenario.sections.link_motions import parse_link_change
 from ipchain.scenario.sections.steps import NewStore, Propose, Query, Refound, RightAct, RotateKey, Step, UpgradeOffice
 from ipchain.scenario.sections.witness import WITNESS_AGREES
 
 # The names of guarantees, as scenario files and reports write them.
-ON_DECISIONS: Final = "decisions-follow-from-ballots"
-ON_ANSWERS: Final = "one-order"
-ON_SIGNATURES: Final = "only-liars-accused"
+DECISIONS_FOLLOW_FROM_BALLOTS: Final = "decisions-follow-from-ballots"
+ONE_ORDER: Final = "one-order"
+ONLY_LIARS_ACCUSED: Final = "only-liars-accused"
 PROTOCOL_RULES: Final = "protocol-rules"
-ON_QUORUMS: Final = "no-final-without-quorum"
-ON_REGISTERS: Final = "register-rules"
+NO_FINAL_WITHOUT_QUORUM: Final = "no-final-without-quorum"
+REGISTER_RULES: Final = "register-rules"
 TRUE_DATES: Final = "true-dates"
-ON_STRIKES: Final = "faults-strike"
-ON_KEYS: Final = "keys-end-in-time"
-ON_SCHEMAS: Final = "schema-understood"
-ON_ENDORSEMENTS: Final = "endorsed-as-required"
-ON_REFOUNDINGS: Final = "refounded-by-clause"
-AUDITED: Final = "messages-keep-rules"
+FAULTS_STRIKE: Final = "faults-strike"
+KEYS_END_IN_TIME: Final = "keys-end-in-time"
+SCHEMA_UNDERSTOOD: Final = "schema-understood"
+ENDORSED_AS_REQUIRED: Final = "endorsed-as-required"
+REFOUNDED_BY_CLAUSE: Final = "refounded-by-clause"
+MESSAGES_KEEP_RULES: Final = "messages-keep-rules"
 
-WITH_RULES: Final = frozenset(("raft", "hotstuff", "pbft", "tendermint"))
+MODELS_WITH_RULE_CHECKER: Final = frozenset(("raft", "hotstuff", "pbft", "tendermint"))
 """The consensus models whose protocol rules have a checker."""
 
 
-def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
+def list_built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
     """List the built-in guarantees that apply, in the order of reports. Empty under `built_in: off`."""
     if not scenario.built_in:
         return ()
 
     inapplicable = set()
     if not scenario.voting and not any(isinstance(step.act, Propose) for step in scenario.steps):
-        inapplicable.add(ON_DECISIONS)
+        inapplicable.add(DECISIONS_FOLLOW_FROM_BALLOTS)
     if not any(isinstance(step.act, Query) and step.act.latest for step in scenario.steps):
-        inapplicable.add(ON_ANSWERS)
+        inapplicable.add(ONE_ORDER)
     if not changes_keys(scenario):
-        inapplicable.add(ON_KEYS)
+        inapplicable.add(KEYS_END_IN_TIME)
     if not MODELS[scenario.consensus.model].message_table.questions:
-        inapplicable.add(ON_SIGNATURES)
+        inapplicable.add(ONLY_LIARS_ACCUSED)
     if not reports_quorums(scenario):
-        inapplicable.add(ON_QUORUMS)
-    if scenario.consensus.model not in WITH_RULES:
+        inapplicable.add(NO_FINAL_WITHOUT_QUORUM)
+    if scenario.consensus.model not in MODELS_WITH_RULE_CHECKER:
         inapplicable.add(PROTOCOL_RULES)
     if not any(fault.can_miss or fault.may_target_no_office for fault in scenario.faults):
-        inapplicable.add(ON_STRIKES)
+        inapplicable.add(FAULTS_STRIKE)
     if scenario.witness is None:
         inapplicable.add(WITNESS_AGREES)
     if not scenario.skip_quiet:
         inapplicable.add(TRUE_DATES)
     if not clauses.CHALLENGES.is_in(scenario.law) or not _has_register_acts(scenario):
-        inapplicable.add(ON_REGISTERS)
-    if not first_schemas(scenario):
-        inapplicable.add(ON_SCHEMAS)
-    if not endorsed_acts(scenario):
-        inapplicable.add(ON_ENDORSEMENTS)
-    if not refounds(scenario):
-        inapplicable.add(ON_REFOUNDINGS)
-    return tuple(name for name in BUILT_IN if name not in inapplicable)
+        inapplicable.add(REGISTER_RULES)
+    if not find_initial_schemas(scenario):
+        inapplicable.add(SCHEMA_UNDERSTOOD)
+    if not find_acts_needing_endorsement(scenario):
+        inapplicable.add(ENDORSED_AS_REQUIRED)
+    if not has_refounding(scenario):
+        inapplicable.add(REFOUNDED_BY_CLAUSE)
+    return tuple(name for name in BUILT_IN_GUARANTEES if name not in inapplicable)
 
 
 def _has_register_acts(scenario: Scenario) -> bool:
@@ -91,7 +92,7 @@ def changes_keys(scenario: Scenario) -> bool:
     return any(isinstance(fault.what, KeyFault) for fault in scenario.faults)
 
 
-def first_schemas(scenario: Scenario) -> dict[OfficeId, int]:
+def find_initial_schemas(scenario: Scenario) -> dict[OfficeId, int]:
     """Return the newest schema version that each office with an `upgrade` step can read at the start.
 
     That is the version before its lowest upgrade. Offices without such a step never lag behind.
@@ -102,19 +103,19 @@ def first_schemas(scenario: Scenario) -> dict[OfficeId, int]:
     return {office: max(FIRST_SCHEMA, version - 1) for version, office in reversed(upgrades)}
 
 
-def endorsed_acts(scenario: Scenario) -> frozenset[str]:
+def find_acts_needing_endorsement(scenario: Scenario) -> frozenset[str]:
     """Find the acts that may need more than one office's signature at some time in the run.
 
     Motions on other ledgers count too, because this ledger may follow their decisions.
     """
     required_signatures = list(scenario.governance.settings.endorse)
     for step in scenario.whole.steps:
-        if proposed_settings := settings_in(step.proposed_version):
+        if proposed_settings := parse_settings_change(step.proposed_version):
             required_signatures += proposed_settings.endorse
     return frozenset(act for act, count in required_signatures if count > 1)
 
 
-def refounds(scenario: Scenario) -> bool:
+def has_refounding(scenario: Scenario) -> bool:
     """Return whether a step refounds the ledger under the emergency clause."""
     return any(isinstance(step.act, Refound) for step in scenario.steps)
 
@@ -131,7 +132,7 @@ def is_audited(scenario: Scenario) -> bool:
     The audit assumes Byzantine offices within the fault bound, intact disks and unchanged consensus keys.
     """
     checks = (expectation.check for expectation in scenario.expect)
-    if not any(isinstance(check, Always) and check.guarantee == AUDITED for check in checks):
+    if not any(isinstance(check, Always) and check.guarantee == MESSAGES_KEEP_RULES for check in checks):
         return False
     if not is_within_fault_bound(scenario):
         return False
@@ -152,11 +153,13 @@ def has_short_trace(scenario: Scenario) -> bool:
     A short trace lets one office's report stand for another's. With Byzantine offices, a refounding, plugins or
     several ledgers, not every reader of the trace would accept that, so the trace stays full.
     """
-    needs_full_trace = byzantine_offices(scenario) or refounds(scenario) or scenario.plugins or scenario.whole.ledgers
+    needs_full_trace = (
+        find_byzantine_offices(scenario) or has_refounding(scenario) or scenario.plugins or scenario.whole.ledgers
+    )
     return scenario.trace == "short" and not needs_full_trace
 
 
-def byzantine_offices(scenario: Scenario) -> frozenset[OfficeId]:
+def find_byzantine_offices(scenario: Scenario) -> frozenset[OfficeId]:
     """Find the offices that are Byzantine at some time in the run."""
     return frozenset(fault.what.office for fault in scenario.faults if isinstance(fault.what, Byzantine))
 
@@ -169,7 +172,7 @@ def is_within_fault_bound(scenario: Scenario) -> bool:
     consensus = scenario.consensus
     model = MODELS[consensus.model]
     tolerates_byzantine = model.trust == "may lie"
-    byzantine = byzantine_offices(scenario)
+    byzantine = find_byzantine_offices(scenario)
     if tolerates_byzantine:
         byzantine = byzantine.difference(scenario.governance.constitution.non_validators)
 
@@ -188,7 +191,7 @@ def is_within_fault_bound(scenario: Scenario) -> bool:
     return all(is_tolerated(byzantine.intersection(members), members) for members in later_memberships)
 
 
-def links_promise(scenario: Scenario) -> bool:
+def are_links_within_fault_bound(scenario: Scenario) -> bool:
     """Return whether the Byzantine relayers of every link hold too few keys to forge a ledger's proof."""
     return not any(_can_forge_proof(link, scenario) for link in scenario.links)
 
@@ -199,7 +202,7 @@ def _can_forge_proof(link: LedgerLink, scenario: Scenario) -> bool:
 
     proposed_changes = []
     for step in scenario.steps:
-        change = change_of(step.act.content) if isinstance(step.act, Propose) else None
+        change = parse_link_change(step.act.content) if isinstance(step.act, Propose) else None
         if change and change.link == link.id:
             proposed_changes.append((step.ledger, change))
 
@@ -213,7 +216,7 @@ def _can_forge_proof(link: LedgerLink, scenario: Scenario) -> bool:
         proposed_thresholds = [
             change.signatures for ledger, change in proposed_changes if ledger != sender.name and change.signatures
         ]
-        for signers in (link.signers_of(sender), *proposed_notaries):
+        for signers in (link.list_signers(sender), *proposed_notaries):
             lowest_threshold = min((link.needed(sender.consensus.model, len(signers)), *proposed_thresholds))
             if len(compromised_offices.intersection(signers)) >= lowest_threshold:
                 return True

@@ -15,34 +15,46 @@ from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, Position, ScenarioError, truncate
 from ipchain.register_files.cells import number_key
 from ipchain.register_files.reading import read_register
-from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, Hints, ParsedRight, UnreadableRegister
+from ipchain.register_files.records import (
+    MAX_REGISTER_BYTES,
+    MAX_REGISTER_FILES,
+    File,
+    Hints,
+    ParsedRight,
+    UnreadableRegister,
+)
 from ipchain.rights import clauses
 from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.law import OfficeLaw, office_law
+from ipchain.rights.law import OfficeLaw, build_office_law
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.completing.imported_names import holding_of, particulars_of, party_names, right_name
+from ipchain.scenario.completing.imported_names import (
+    build_holding,
+    build_particulars,
+    build_party_resolver,
+    name_imported_right,
+)
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.data.parsed_registers import ParsedRegister, decode_registers, identify_source
 from ipchain.scenario.files import NotReadable, ScenarioSource
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import Context, read_fields
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, leaves
-from ipchain.scenario.sections.holdings import SKIP, SOURCE, Holdings
-from ipchain.scenario.sections.identities import registries_in
-from ipchain.scenario.sections.ledgers import check_name
+from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.sections.holdings import HOLDINGS_SOURCE, SKIP, Holdings
+from ipchain.scenario.sections.identities import list_registries
+from ipchain.scenario.sections.ledgers import check_ledger_or_link_name
 from ipchain.scenario.sections.steps import Assign, License, Register, Step
-from ipchain.scenario.yaml.values import name as checked_name
+from ipchain.scenario.yaml.values import parse_name as checked_name
 from ipchain.suggestions import did_you_mean, format_short_list
 from ipchain.version import VERSION
 
 _MAX_LISTED_REFUSALS: Final = 10
 
-Reach = Mapping[str, Sequence[str]]
+OfficesByRight = Mapping[str, Sequence[str]]
 """The offices where each referenced right that no step files is registered; `[""]` if they are unknown."""
 
-Seats = Mapping[str, Sequence[OfficeId]]
+OfficesByLedger = Mapping[str, Sequence[OfficeId]]
 """The offices of each ledger. Empty if the scenario has only one ledger."""
-_ONE_LEDGER: Final[Seats] = {}
+_ONE_LEDGER: Final[OfficesByLedger] = {}
 
 _Records = Mapping[RightId, tuple[OfficeId, ParsedRight]]
 """Every imported record with its office, by the full name of its right."""
@@ -53,14 +65,14 @@ def with_holdings(
     top: ParsedMapping,
     scenario_source: ScenarioSource,
     report: ProblemReport,
-    offices_by_ledger: Seats = _ONE_LEDGER,
-) -> tuple[Scenario, Reach]:
+    offices_by_ledger: OfficesByLedger = _ONE_LEDGER,
+) -> tuple[Scenario, OfficesByRight]:
     """Return the scenario with its holdings, and the offices of each imported right that it refers to.
 
     Report every reference to a right that is neither imported nor filed.
     """
     section = top.block("holdings") or ParsedMapping(top.spot)
-    laws = {office.code: office_law(office.legal) for office in scenario.offices}
+    laws = {office.code: build_office_law(office.legal) for office in scenario.offices}
     sources = [
         _parse_source(OfficeId(code), section, scenario_source, report) for code in section.fields if code in laws
     ]
@@ -71,7 +83,7 @@ def with_holdings(
     }
     records = _index_records(registers)
 
-    scalars = [leaf for value in top.fields.values() for leaf in leaves(value)]
+    scalars = [leaf for value in top.fields.values() for leaf in iter_leaves(value)]
     filings = {leaf.text: leaf for leaf in scalars if leaf.kind == "new-right"}
     references = [leaf for leaf in scalars if leaf.kind == "right" and leaf.text not in filings]
     is_complete = section.is_whole() and len(sources) == len(section.fields) and all(registers.values())
@@ -81,7 +93,7 @@ def with_holdings(
         message = f"the right '{name}' is filed, and stands in {record.file} too"
         report.add("E408", filings[name].spot, message, "give the filing another name")
 
-    resolve_party = party_names(scenario.parties)
+    resolve_party = build_party_resolver(scenario.parties)
     offices_by_right: dict[str, Sequence[str]] = {leaf.text: [""] for leaf in references}
     all_holdings = []
     for source in sources:
@@ -108,7 +120,7 @@ def _index_records(registers: Mapping[OfficeId, ParsedRegister | None]) -> _Reco
     records = {}
     for office, register in registers.items():
         if register is not None:
-            records.update({right_name(office, record): (office, record) for record in register.taken})
+            records.update({name_imported_right(office, record): (office, record) for record in register.taken})
     return records
 
 
@@ -125,7 +137,7 @@ def _warn_of_parts_on_other_ledgers(
         return
     offices = format_short_list(sorted(covered_offices))
     message = f"rights of {source.office} also stand at {offices}, which '{source.ledger}' does not seat"
-    report.add("W630", section.position_of(source.office), message, "", "These parts are left out; 'extend' makes one.")
+    report.add("W630", section.locate_key(source.office), message, "", "These parts are left out; 'extend' makes one.")
 
 
 def _convert_records(
@@ -145,19 +157,21 @@ def _convert_records(
     }
     peers_by_kind = {kind.value: {peer for peer in peers if kind in laws[peer].kinds} for kind in Kind}
     rights = tuple(
-        holding_of(record, name, resolve_party, office, peers_by_kind[record.kind])
+        build_holding(record, name, resolve_party, office, peers_by_kind[record.kind])
         for name, record in own_records.items()
     )
     if not laws[office].has(clauses.PARTICULARS):
         return replace(source, rights=rights, particulars=())
 
     particulars = (
-        particulars_of(own_records[holding.right], holding, resolve_party, office, spellings) for holding in rights
+        build_particulars(own_records[holding.right], holding, resolve_party, office, spellings) for holding in rights
     )
     return replace(source, rights=rights, particulars=tuple(filter(None, particulars)))
 
 
-def _choose_ledger(source: Holdings, top: ParsedMapping, offices_by_ledger: Seats, report: ProblemReport) -> str:
+def _choose_ledger(
+    source: Holdings, top: ParsedMapping, offices_by_ledger: OfficesByLedger, report: ProblemReport
+) -> str:
     """Choose the ledger on which the office enters its rights. Empty if the scenario has only one.
 
     The identity registry is chosen only if the file names it, or if the office is on no other ledger.
@@ -169,16 +183,19 @@ def _choose_ledger(source: Holdings, top: ParsedMapping, offices_by_ledger: Seat
     own_ledgers = [name for name, offices in offices_by_ledger.items() if source.office in offices]
 
     if stated_ledger is not None:
-        if check_name(stated_ledger, "ledger", offices_by_ledger, report) and stated_ledger.text not in own_ledgers:
+        if (
+            check_ledger_or_link_name(stated_ledger, "ledger", offices_by_ledger, report)
+            and stated_ledger.text not in own_ledgers
+        ):
             message = f"{source.office} does not sit on '{stated_ledger.text}'"
             report.add("E413", stated_ledger.spot, message, "take 'ledger' away")
         return stated_ledger.text
 
-    candidates = [name for name in own_ledgers if name not in registries_in(top)] or own_ledgers
+    candidates = [name for name in own_ledgers if name not in list_registries(top)] or own_ledgers
     if len(candidates) > 1:
         ledgers = format_short_list(candidates)
         message = f"{source.office} sits on {ledgers}, and its holdings do not say which ledger is meant"
-        report.add("E413", section.position_of(source.office), message, f"add 'ledger: {candidates[0]}'")
+        report.add("E413", section.locate_key(source.office), message, f"add 'ledger: {candidates[0]}'")
     return candidates[0] if candidates else ""
 
 
@@ -192,7 +209,7 @@ def _parse_source(
     if "files" not in block.key_positions and "named" not in block.key_positions:
         report.add("E203", block.spot, f"the holdings of {office} name no file", "write 'files: marks.csv'")
 
-    source = Holdings(office=office, **read_fields(SOURCE.fields, block, Context(report)))
+    source = Holdings(office=office, **read_fields(HOLDINGS_SOURCE.fields, block, Context(report)))
     if source.mapping:
         mapped_source = _apply_mapping(source, block.fields["mapping"].spot, scenario_source, report)
         if mapped_source is None:
@@ -258,8 +275,8 @@ def _read_files(names: Sequence[str], scenario_source: ScenarioSource) -> Iterat
         for count, file_name in enumerate(file_names):
             content = scenario_source.neighbour(file_name)
             size_bytes += len(content)
-            if size_bytes > MOST_BYTES or count > MOST_FILES:
-                message = f"the register has more than {MOST_BYTES >> 20} MiB or {MOST_FILES:,} files"
+            if size_bytes > MAX_REGISTER_BYTES or count > MAX_REGISTER_FILES:
+                message = f"the register has more than {MAX_REGISTER_BYTES >> 20} MiB or {MAX_REGISTER_FILES:,} files"
                 raise UnreadableRegister(message, "take a part of it")
             yield file_name, content
 
@@ -335,7 +352,9 @@ def _resolve_references(
     rights_by_registration: dict[RightId, list[RightId]] = {}
     for right, (office, record) in records.items():
         if record.registration_number:
-            rights_by_registration.setdefault(right_name(office, record, record.registration_number), []).append(right)
+            rights_by_registration.setdefault(
+                name_imported_right(office, record, record.registration_number), []
+            ).append(right)
 
     spellings: dict[RightId, RightId] = {}
     for leaf in references:
@@ -413,7 +432,7 @@ def _suggest_number_of_mark(text: str, records: _Records) -> str:
     return f"write the number of this mark: {format_short_list(rights, 5)}" if rights else ""
 
 
-def check_steps(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> None:
+def check_holdings_against_steps(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> None:
     """Check the timing of each office's import, and that the steps agree with the imported rights."""
     section = top.block("holdings") or ParsedMapping(top.spot)
     steps_by_id = {step.id: step for step in scenario.steps}

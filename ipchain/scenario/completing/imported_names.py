@@ -17,13 +17,13 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import Party
 
 
-def right_name(office: str, record: ParsedRight, number: str = "") -> RightId:
+def name_imported_right(office: str, record: ParsedRight, number: str = "") -> RightId:
     """Return the full name of a right in this office's register, or the name it would have under another `number`."""
     kind_prefix = "" if record.kind == Kind.TRADE_MARK.value else f"{record.kind}-"
     return RightId(f"{office}-{kind_prefix}{number_key(number or record.number)}")
 
 
-def party_names(parties: Iterable[Party]) -> Callable[[str], PartyId]:
+def build_party_resolver(parties: Iterable[Party]) -> Callable[[str], PartyId]:
     """Build a function from a name in a file to a party id. It ignores case, spacing and the suffix `(invented)`."""
     ids_by_name = {_normalise_name(party.name): party.id for party in parties}
     ids = {party.id for party in parties}
@@ -37,7 +37,7 @@ def party_names(parties: Iterable[Party]) -> Callable[[str], PartyId]:
     return resolve_party if ids else PartyId
 
 
-def holding_of(
+def build_holding(
     record: ParsedRight,
     right: RightId,
     resolve_party: Callable[[str], PartyId],
@@ -71,7 +71,7 @@ def holding_of(
     )
 
 
-def particulars_of(
+def build_particulars(
     record: ParsedRight,
     holding: Holding,
     resolve_party: Callable[[str], PartyId],

@@ -8,13 +8,13 @@ from typing import Final
 
 from ipchain.names import OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_leaves
 
 _SECTIONS_NEEDING_RUNNING_OFFICES: Final = ("steps", "faults", "expect", "governance", "witness")
 _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "concerned-office", "selection"})
 
 
-def lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> OfficeId | None:
+def find_lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> OfficeId | None:
     """Return the only office that runs, or None if all do. Report everything that needs another office (E401)."""
     consensus = top.block("consensus")
     if consensus is None or not offices:
@@ -27,7 +27,9 @@ def lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: Probl
     references = []
     for section in _SECTIONS_NEEDING_RUNNING_OFFICES:
         if section in top.fields:
-            references += [(leaf.text, leaf.spot) for leaf in leaves(top.fields[section]) if leaf.kind in _OFFICE_KINDS]
+            references += [
+                (leaf.text, leaf.spot) for leaf in iter_leaves(top.fields[section]) if leaf.kind in _OFFICE_KINDS
+            ]
     if holdings := top.block("holdings"):
         references += holdings.key_positions.items()
 
@@ -46,10 +48,10 @@ def check_not_alone(top: ParsedMapping, report: ProblemReport) -> None:
         consensus = block.block("consensus")
         if consensus and consensus.get("alone", bool):
             message = "'alone' is for a scenario with one ledger"
-            report.add("E209", consensus.position_of("alone"), message, "give this ledger a single office instead")
+            report.add("E209", consensus.locate_key("alone"), message, "give this ledger a single office instead")
 
 
-def alone(scenario: Scenario, server: OfficeId) -> Scenario:
+def with_lone_server(scenario: Scenario, server: OfficeId) -> Scenario:
     """Reduce the scenario to this office, and keep the full list of offices in `alone_among`."""
     return replace(
         scenario,

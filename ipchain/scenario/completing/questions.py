@@ -20,7 +20,7 @@ _STATUS_VERBS: Final = frozenset(
 )
 
 
-def questions_of(scenario: Scenario) -> tuple[Question, ...]:
+def list_questions(scenario: Scenario) -> tuple[Question, ...]:
     """List the questions of a scenario, at least one. One ledger of several is asked only whether its copies agree."""
     if scenario.part_of is not None:
         return (Question("always", guarantee="same-ledger"),)
@@ -30,13 +30,13 @@ def questions_of(scenario: Scenario) -> tuple[Question, ...]:
     headline = next((expectation for expectation in scenario.expect if expectation.answers), None)
     if headline is None:
         return (_derive_default_question(scenario),)
-    question = question_of_check(headline, scenario) or _derive_default_question(scenario)
+    question = derive_question(headline, scenario) or _derive_default_question(scenario)
     if headline.central:
         question = replace(question, but_for=(f"central={headline.central}",))
     return (question,)
 
 
-def question_of_check(expectation: Expectation, scenario: Scenario) -> Question | None:
+def derive_question(expectation: Expectation, scenario: Scenario) -> Question | None:
     """Derive the question that an expectation answers; None for a kind of check that has none."""
     check = expectation.check
     match check:

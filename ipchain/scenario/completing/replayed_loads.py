@@ -7,16 +7,18 @@ from ipchain.problems import ScenarioError
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.sections.network import Fetch
+from ipchain.scenario.sections.network import FileFetcher
 from ipchain.scenario.sections.steps import Load
 
 
-def with_acts(loads: Sequence[Load], top: ParsedMapping, fetch: Fetch, report: ProblemReport) -> tuple[Load, ...]:
+def with_replayed_acts(
+    loads: Sequence[Load], top: ParsedMapping, fetch: FileFetcher, report: ProblemReport
+) -> tuple[Load, ...]:
     """Add its acts to each load that replays a table. Report a table that is unreadable or outlasts its load."""
     return tuple(_read_replay_table(load, top, fetch, report) if load.replay else load for load in loads)
 
 
-def from_first_act(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> Scenario:
+def start_calendar_at_first_act(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> Scenario:
     """Start the run on the day of the first replayed act, unless `calendar` is set. Report a later `calendar`."""
     first_day = min((load.acts[0].day for load in scenario.load if load.acts), default=None)
     if first_day is None:
@@ -25,11 +27,11 @@ def from_first_act(scenario: Scenario, top: ParsedMapping, report: ProblemReport
         return replace(scenario, calendar=first_day)
     if first_day < scenario.calendar:
         message = f"the first act to replay is of {first_day}, and the calendar cannot go back"
-        report.add("E503", top.position_of("calendar"), message, f"write 'calendar: {first_day}', or take the key away")
+        report.add("E503", top.locate_key("calendar"), message, f"write 'calendar: {first_day}', or take the key away")
     return scenario
 
 
-def _read_replay_table(load: Load, top: ParsedMapping, fetch: Fetch, report: ProblemReport) -> Load:
+def _read_replay_table(load: Load, top: ParsedMapping, fetch: FileFetcher, report: ProblemReport) -> Load:
     from ipchain.scenario.data.dated_acts import read_acts  # noqa: PLC0415 - the readers slow every start
 
     replay_leaves = (block.leaf("replay") for block in top.blocks("load"))

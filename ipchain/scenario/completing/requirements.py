@@ -8,13 +8,15 @@ The wording is in the section `required` of the sentence catalogue.
 from fractions import Fraction
 from typing import Final, assert_never
 
-from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.reading.figures import decimal_text, format_duration, rate_text, share_text, size_text
+from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.reading.figures import (
+    format_decimal,
+    format_duration,
+    format_exact_rate,
+    format_exact_share,
+    format_exact_size,
+)
 from ipchain.scenario.sections.expectations import (
-    AGREE_AFTER_FAULTS,
-    ANY_GUARANTEE,
-    BREACHES,
-    NEVER,
     Always,
     AtEnd,
     Decision,
@@ -25,15 +27,21 @@ from ipchain.scenario.sections.expectations import (
     Power,
 )
 from ipchain.scenario.sections.following import Fits
+from ipchain.scenario.sections.guarantee_words import (
+    AGREE_AFTER_FAULTS,
+    BREACHES,
+    GUARANTEE_BY_BREACH,
+    GUARANTEE_DESCRIPTIONS,
+)
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
-from ipchain.scenario.sections.metric_words import ANY_METRIC, PAID
-from ipchain.sentences.amounts import Unit, in_currency
+from ipchain.scenario.sections.metric_words import ALL_METRICS, OFFICE_COST_METRICS
+from ipchain.sentences.amounts import Unit, format_currency_amount
 from ipchain.sentences.sentence import Section, Sentence
 
 _say: Final = Section("required")
 
 
-def requirement(expectation: Expectation, names: Names) -> str:
+def describe_requirement(expectation: Expectation, names: DisplayNames) -> str:
     """State what must hold as a full sentence, in the language of `names`."""
     clause = _describe_check(expectation, names)
     if expectation.ledger and not isinstance(expectation.check, Outcome):
@@ -41,14 +49,14 @@ def requirement(expectation: Expectation, names: Names) -> str:
     return _say("sentence", what=clause).text(names.language)
 
 
-def promise_of(guarantee: str) -> Sentence:
+def describe_guarantee(guarantee: str) -> Sentence:
     """State what a built-in guarantee promises, as a full sentence."""
     if f"promise-{guarantee}" in _say:
         return _say(f"promise-{guarantee}")
-    return _say("sentence", what=_say("at-every-moment", what=ANY_GUARANTEE[guarantee]))
+    return _say("sentence", what=_say("at-every-moment", what=GUARANTEE_DESCRIPTIONS[guarantee]))
 
 
-def _describe_check(expectation: Expectation, names: Names) -> Sentence:
+def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
     check = expectation.check
     match check:
         case Always():
@@ -82,7 +90,7 @@ def _describe_check(expectation: Expectation, names: Names) -> Sentence:
             )
         case Owed(by, to, exactly):
             creditor = names.party(to) if to in names.parties else names.office(to)
-            return _say("owed", by=names.party(by), to=creditor, amount=in_currency(*exactly))
+            return _say("owed", by=names.party(by), to=creditor, amount=format_currency_amount(*exactly))
         case ReadBy():
             return _say(
                 "read-by" if check.readers else "read-by-none", step=check.step, offices=names.of_offices(check.readers)
@@ -102,16 +110,16 @@ def _add_time_window(expectation: Expectation, clause: Sentence) -> Sentence:
 
 def _describe_invariant(expectation: Expectation, guarantee: str) -> Sentence:
     if expectation.kind == "violates":
-        return _say("breaks", what=ANY_GUARANTEE[guarantee])
+        return _say("breaks", what=GUARANTEE_DESCRIPTIONS[guarantee])
     if expectation.kind == "never":
-        breaches = {broken_guarantee: BREACHES[event] for event, broken_guarantee in NEVER.items()}
+        breaches = {broken_guarantee: BREACHES[event] for event, broken_guarantee in GUARANTEE_BY_BREACH.items()}
         return _say("never", what=breaches[guarantee])
-    if guarantee not in ANY_GUARANTEE:
-        meaning = ANY_GUARANTEE[guarantee]
+    if guarantee not in GUARANTEE_DESCRIPTIONS:
+        meaning = GUARANTEE_DESCRIPTIONS[guarantee]
         return _say("plugin-unnamed", name=guarantee) if meaning == guarantee else _say("plugin", what=meaning)
     if guarantee == AGREE_AFTER_FAULTS and expectation.within_us is not None:
         return _say("agree-within", time=format_duration(expectation.within_us))
-    return _say("at-every-moment", what=ANY_GUARANTEE[guarantee])
+    return _say("at-every-moment", what=GUARANTEE_DESCRIPTIONS[guarantee])
 
 
 def _describe_outcome(expectation: Expectation, check: Outcome) -> Sentence:
@@ -136,7 +144,7 @@ def _add_deadline(expectation: Expectation, goal: Sentence) -> Sentence:
     return _say(key, what=goal, name=expectation.after, time=format_duration(expectation.within_us))
 
 
-def _describe_goal(check: Eventually, names: Names) -> Sentence:
+def _describe_goal(check: Eventually, names: DisplayNames) -> Sentence:
     is_every_office = set(check.offices) == set(names.offices)
     offices = (_say("all-offices"),) if is_every_office else names.of_offices(check.offices)
     match check.what:
@@ -155,7 +163,7 @@ def _describe_goal(check: Eventually, names: Names) -> Sentence:
             assert_never(check.what)
 
 
-def _describe_final_state(check: AtEnd, names: Names) -> Sentence:
+def _describe_final_state(check: AtEnd, names: DisplayNames) -> Sentence:
     if check.office is not None:
         return _say("runs" if check.state == "up" else "runs-not", office=names.office(check.office))
     conditions = []
@@ -184,21 +192,21 @@ def _describe_final_state(check: AtEnd, names: Names) -> Sentence:
     return _say("right-at", right=check.right, where=offices, facts=tuple(conditions))
 
 
-def _describe_limit(check: Limit, names: Names) -> Sentence:
+def _describe_limit(check: Limit, names: DisplayNames) -> Sentence:
     if check.metric == "final_entries" and check.at_office is not None and check.stat == "total":
         return _say("makes-entries", office=names.office(check.at_office), bound=_describe_bounds(check))
-    return _say("figure-is", what=figure_of(check, names), bound=_describe_bounds(check))
+    return _say("figure-is", what=describe_limited_metric(check, names), bound=_describe_bounds(check))
 
 
-def figure_of(check: Limit, names: Names) -> Sentence:
+def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
     """Name the metric that a limit bounds, with its statistic and office."""
-    metric = ANY_METRIC[check.metric]
+    metric = ALL_METRICS[check.metric]
     phrase = _say("plugin-metric", name=check.metric) if metric.is_plugin else _say(f"metric-{check.metric}")
     if check.of:
         phrase = _say("for-verb", what=phrase, verb=check.of)
 
     # A total or a mean is the metric itself; a percentile must be named.
-    is_single_sample = check.at_office is not None and check.metric in PAID
+    is_single_sample = check.at_office is not None and check.metric in OFFICE_COST_METRICS
     is_implied_statistic = check.stat == metric.stat and check.stat in {"mean", "total"}
     if not is_single_sample and not is_implied_statistic:
         phrase = _say("stat-of", figure=phrase, stat=_say(f"stat-{check.stat}"))
@@ -210,12 +218,12 @@ def figure_of(check: Limit, names: Names) -> Sentence:
 def _describe_bounds(check: Limit) -> Sentence:
     if check.of_before:
         if check.low is None:
-            return _say("at-most-before", share=share_text(check.high or Fraction(0)))
-        return _say("at-least-before", share=share_text(check.low or Fraction(0)))
+            return _say("at-most-before", share=format_exact_share(check.high or Fraction(0)))
+        return _say("at-least-before", share=format_exact_share(check.low or Fraction(0)))
 
-    unit = ANY_METRIC[check.metric].unit
-    low = "" if check.low is None else figure(check.low, unit)
-    high = "" if check.high is None else figure(check.high, unit)
+    unit = ALL_METRICS[check.metric].unit
+    low = "" if check.low is None else format_bound(check.low, unit)
+    high = "" if check.high is None else format_bound(check.high, unit)
     if low and high:
         return _say("exactly", low=low) if check.low == check.high else _say("between", low=low, high=high)
     if low:
@@ -223,21 +231,21 @@ def _describe_bounds(check: Limit) -> Sentence:
     return _say("at-most" if check.high_included else "below", high=high)
 
 
-def _describe_voting_power(check: Power, names: Names) -> Sentence:
+def _describe_voting_power(check: Power, names: DisplayNames) -> Sentence:
     conditions = []
     if check.veto_players is not None:
         offices = names.of_offices(check.veto_players)
         conditions.append(_say("blocks-alone", offices=offices) if offices else _say("nobody-blocks"))
     if check.max_share is not None:
-        conditions.append(_say("largest-share", share=share_text(check.max_share)))
+        conditions.append(_say("largest-share", share=format_exact_share(check.max_share)))
     if check.min_to_block is not None:
         conditions.append(_say("fewest-block", count=check.min_to_block))
     if check.min_to_decide is not None:
         conditions.append(_say("fewest-decide", count=check.min_to_decide))
     if check.min_share is not None:
-        conditions.append(_say("least-share", share=share_text(check.min_share)))
+        conditions.append(_say("least-share", share=format_exact_share(check.min_share)))
     if check.min_behind is not None:
-        conditions.append(_say("least-behind", share=share_text(check.min_behind)))
+        conditions.append(_say("least-behind", share=format_exact_share(check.min_behind)))
     if check.min_liars is not None:
         conditions.append(_say("fewest-liars", count=check.min_liars))
     key = "for-every-decision" if check.decision is None else "for-decision"
@@ -251,7 +259,7 @@ def _describe_fit(check: Fits) -> Sentence:
     return _say("for-decision", decision=check.decision, facts=(fit,)) if check.decision else fit
 
 
-def _describe_legal_effect(check: LegalEffect, names: Names) -> Sentence:
+def _describe_legal_effect(check: LegalEffect, names: DisplayNames) -> Sentence:
     offices_by_sentence_key = {
         "effect-has": check.has,
         "effect-has-none" if check.has else "effect-has-not": check.has_not,
@@ -261,13 +269,13 @@ def _describe_legal_effect(check: LegalEffect, names: Names) -> Sentence:
         _say(key, offices=names.of_offices(offices)) for key, offices in offices_by_sentence_key.items() if offices
     ]
     if check.coverage is not None:
-        conditions.append(_say("effect-coverage", share=share_text(check.coverage)))
+        conditions.append(_say("effect-coverage", share=format_exact_share(check.coverage)))
     for office, days in check.gap_days:
         conditions.append(_say("effect-gap" if days else "effect-at-once", office=names.office(office), days=days))
     return _say("effect-of", step=check.step, facts=tuple(conditions))
 
 
-def _describe_settlement(check: Settles, names: Names) -> Sentence:
+def _describe_settlement(check: Settles, names: DisplayNames) -> Sentence:
     conditions = [
         _say("settles-after" if days else "settles-at-once", office=names.office(office), days=days)
         for office, days in check.days
@@ -277,16 +285,16 @@ def _describe_settlement(check: Settles, names: Names) -> Sentence:
     return _say("settles", right=check.right, facts=tuple(conditions))
 
 
-def figure(value: Fraction, unit: Unit) -> str:
+def format_bound(value: Fraction, unit: Unit) -> str:
     """Format a bound in the unit of its metric, as a scenario file writes it."""
     match unit:
         case "time":
             return format_duration(int(value))
         case "share":
-            return share_text(value)
+            return format_exact_share(value)
         case "per second":
-            return rate_text(value) if value else "0"
+            return format_exact_rate(value) if value else "0"
         case "bytes":
-            return size_text(value)
+            return format_exact_size(value)
         case "entries" | "count" | "kappa":
-            return decimal_text(value)
+            return format_decimal(value)

@@ -7,7 +7,7 @@ from ipchain.names import OfficeId
 from ipchain.rights.actions import Holding
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import (
     Assign,
@@ -25,18 +25,18 @@ from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language
 from ipchain.sentences.clauses import answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Sentence, translate
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 
 
-def names_of(scenario: Scenario, language: Language = ENGLISH) -> Names:
+def build_display_names(scenario: Scenario, language: Language = ENGLISH) -> DisplayNames:
     """Collect the names of the scenario's offices and parties in one language. English uses an office's short name."""
     offices: dict[str, str] = {}
     for office in scenario.offices:
         if language == ENGLISH:
             offices[office.code] = office.name
         else:
-            offices[office.code] = office.names.get(language) or translated(office.name, language)
-    return Names(offices, {party.id: party.name for party in scenario.parties}, language)
+            offices[office.code] = office.names.get(language) or translate_text(office.name, language)
+    return DisplayNames(offices, {party.id: party.name for party in scenario.parties}, language)
 
 
 class RunNames:
@@ -47,7 +47,7 @@ class RunNames:
     """
 
     def __init__(self, scenario: Scenario) -> None:
-        self._names = {language: names_of(scenario.whole, language) for language in LANGUAGES}
+        self._names = {language: build_display_names(scenario.whole, language) for language in LANGUAGES}
         self._steps = {step.id: step for step in scenario.whole.steps}
         self._invented_offices = {office.code for office in scenario.whole.offices if office.invented}
         self._offices_with_unknown_law = {office.code for office in scenario.whole.offices if not office.legal.is_known}
@@ -68,7 +68,7 @@ class RunNames:
         self._words_repeated_at_an_office = {words for (words, _), count in filing_counts.items() if count > 1}
         self._office_count_by_words = Counter(words for words, _ in filing_counts)
 
-    def written(self, write: Callable[[Names], str]) -> LocalizedText:
+    def written(self, write: Callable[[DisplayNames], str]) -> LocalizedText:
         """Build a text in every language, by calling `write` with the names in that language."""
         return in_every_language(lambda language: translate(write(self._names[language]), language))
 
@@ -97,7 +97,7 @@ class RunNames:
         """Name a trade mark by its words, and any other right by its name in the scenario file."""
         return answer_clause("plain", text=self._describe_right(name), right=name)
 
-    def right_alone(self, name: str) -> Sentence:
+    def right_without_office(self, name: str) -> Sentence:
         """Name a right in a sentence that names no office. A mark filed at several offices also gets its id."""
         return answer_clause("plain", text=self._describe_right(name, without_office=True), right=name)
 

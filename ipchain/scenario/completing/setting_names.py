@@ -3,21 +3,21 @@
 from typing import Final, NamedTuple
 
 from ipchain.scenario.completing.run_names import RunNames
-from ipchain.scenario.loader import written_tree
+from ipchain.scenario.loader import parse_written_tree
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.settings import Setting, data_of, written_settings
-from ipchain.scenario.yaml.writing import Data
-from ipchain.sentences.catalogue import Language, find
+from ipchain.scenario.settings import Setting, iter_written_settings, strip_positions
+from ipchain.scenario.yaml.writing import YamlData
+from ipchain.sentences.catalogue import Language, find_template
 from ipchain.sentences.clauses import join_with_and, make_literal_clause
 from ipchain.sentences.localized import in_every_language
 from ipchain.sentences.sentence import Section, Sentence
-from ipchain.sentences.translation import translated
+from ipchain.sentences.translation import translate_text
 
 _say: Final = Section("settings")
 _WORD_SECTIONS: Final = ("word-option", "word-decision", "word-verb")
 
 
-class Named(NamedTuple):
+class DescribedSetting(NamedTuple):
     """A setting in words.
 
     `said` is a clause, such as "an act counts from the ledger's day". `noun` is its name, such as "the dating rule".
@@ -28,7 +28,7 @@ class Named(NamedTuple):
     noun: Sentence
 
 
-def settings_of(scenario: Scenario) -> tuple[Named, ...]:
+def describe_changed_settings(scenario: Scenario) -> tuple[DescribedSetting, ...]:
     """Describe the settings that differ from their default or are switched off, except those that a comparison varies.
 
     A scenario without a source file has none.
@@ -39,7 +39,7 @@ def settings_of(scenario: Scenario) -> tuple[Named, ...]:
     varied_keys = {key for axis in axes for key in (axis.key, *axis.sets)}
     varied_keys.update(key for key, _ in scenario.cell)
 
-    settings = written_settings(written_tree(scenario.whole))
+    settings = iter_written_settings(parse_written_tree(scenario.whole))
     describer = _SettingDescriber(scenario.whole)
     descriptions = []
     for setting in settings:
@@ -55,24 +55,24 @@ class _SettingDescriber:
         self._names = RunNames(scenario)
         self._office_codes = {office.code for office in scenario.listed_offices}
 
-    def describe(self, setting: Setting) -> Named:
+    def describe(self, setting: Setting) -> DescribedSetting:
         """Describe a setting with the catalogue's most specific sentence, or else with the label of its key."""
         name_parts = [part for part in setting.name.split(".") if part != setting.of]
         *_, parent_name, own_name = ("", *name_parts)
         key = f"{parent_name}-{own_name}".lstrip("-")
         label = _translate_label(own_name, setting.key.meaning)
 
-        clause = self._build_clause(key, label, data_of(setting.node))
+        clause = self._build_clause(key, label, strip_positions(setting.node))
         noun = _say(f"name-{key}") if f"name-{key}" in _say else _say("name-other", label=label)
         if not setting.of:
-            return Named(setting, clause, noun)
+            return DescribedSetting(setting, clause, noun)
 
         # The setting belongs to one office, ledger or link.
         scope_name = self._describe_value(setting.of) if parent_name == "offices" else setting.of
         scope = _say(f"of-{setting.path[0]}", name=scope_name)
-        return Named(setting, _say("said-of", of=scope, said=clause), _say("name-of", of=scope, name=noun))
+        return DescribedSetting(setting, _say("said-of", of=scope, said=clause), _say("name-of", of=scope, name=noun))
 
-    def _build_clause(self, key: str, label: Sentence, data: Data) -> Sentence:
+    def _build_clause(self, key: str, label: Sentence, data: YamlData) -> Sentence:
         value = self._describe_value(data, key)
         details = data if isinstance(data, dict) else {}
         if key == "dated_by" and "at_most" in details:
@@ -82,7 +82,7 @@ class _SettingDescriber:
         sentence_key = next(candidate for candidate in (f"{key}-{choice}", key, "other") if candidate in _say)
         return _say(sentence_key, label=label, value=value)
 
-    def _describe_value(self, data: Data, setting_key: str = "") -> Sentence:
+    def _describe_value(self, data: YamlData, setting_key: str = "") -> Sentence:
         if isinstance(data, list):
             return join_with_and(map(self._describe_value, data))
         if isinstance(data, dict):
@@ -107,16 +107,19 @@ class _SettingDescriber:
 
 def _translate_keyword(keyword: str) -> Sentence | None:
     """Translate an option, decision or verb of the scenario format. None if the catalogue does not have it."""
-    section = next((name for name in _WORD_SECTIONS if find("zh", name, keyword) or find("en", name, keyword)), None)
+    section = next(
+        (name for name in _WORD_SECTIONS if find_template("zh", name, keyword) or find_template("en", name, keyword)),
+        None,
+    )
     if section is None:
         return None
-    return make_literal_clause(in_every_language(lambda language: find(language, section, keyword) or keyword))
+    return make_literal_clause(in_every_language(lambda language: find_template(language, section, keyword) or keyword))
 
 
 def _translate_label(key: str, meaning: str) -> Sentence:
     """Translate the label of a key, or its `meaning` where the catalogue has no label."""
 
     def write(language: Language) -> str:
-        return find(language, "word-slot", key) or translated(meaning, language)
+        return find_template(language, "word-slot", key) or translate_text(meaning, language)
 
     return make_literal_clause(in_every_language(write))

@@ -19,9 +19,9 @@ from unicodedata import normalize
 
 from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
-from ipchain.register_files.cells import intact_number, intact_text
-from ipchain.register_files.dates import DateReader, order_shown
-from ipchain.register_files.delimited import TableRow, header_words, read_table
+from ipchain.register_files.cells import require_intact_number, require_intact_text
+from ipchain.register_files.dates import DateReader, infer_date_order
+from ipchain.register_files.delimited import TableRow, read_table, split_header_words
 from ipchain.register_files.records import InvalidField
 from ipchain.scenario.sections.load_shape import DatedAct
 from ipchain.scenario.yaml import values
@@ -56,7 +56,7 @@ def read_acts(raw: bytes, name: str, offices: Collection[OfficeId]) -> tuple[Dat
         invalid = InvalidValue("E203", message, f"write it like '{_EXAMPLE_HEADER}'")
         raise ScenarioError([table.problem(table.header, invalid)])
 
-    date_order = order_shown(row.cell(columns["date"]) for row in table.rows)
+    date_order = infer_date_order(row.cell(columns["date"]) for row in table.rows)
     date_reader = DateReader(date_order, date.max, is_stated=False)
     problems: list[Problem] = []
     acts: list[DatedAct] = []
@@ -94,7 +94,7 @@ def _spread_over_days(acts: Sequence[DatedAct]) -> tuple[DatedAct, ...]:
 
 def _find_columns(header: Sequence[str]) -> dict[str, int]:
     """Find the index of each known column. If several of its names occur, the first in `_COLUMN_NAMES` wins."""
-    titles = [" ".join(header_words(cell)) for cell in header]
+    titles = [" ".join(split_header_words(cell)) for cell in header]
     columns = {}
     for key, names in _COLUMN_NAMES.items():
         for name in names:
@@ -113,8 +113,8 @@ def _parse_act(
     except InvalidField as error:
         return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", "write it like '2025-03-04'")
     try:
-        right = intact_number(cells["right"])
-        party = intact_text("party", cells.get("party", ""))
+        right = require_intact_number(cells["right"])
+        party = require_intact_text("party", cells.get("party", ""))
     except InvalidField as error:
         return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", error.remedy)
     if day is None or not cells["right"]:
@@ -137,7 +137,7 @@ def _clean_cell(cell: str) -> str:
 
 def _make_valid_name(text: str) -> str:
     """Return the text if a scenario allows it as a name. Otherwise derive a name, kept unique by a hash."""
-    if not text or isinstance(values.name(text), str):
+    if not text or isinstance(values.parse_name(text), str):
         return text
     slug = re.sub(r"[^A-Za-z0-9]+", "-", text).strip("-")[:40]
     digest = hashlib.sha256(text.encode(errors="replace")).hexdigest()[:12]

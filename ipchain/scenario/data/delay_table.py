@@ -16,9 +16,9 @@ from unicodedata import normalize
 
 from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros, OfficeId
 from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, truncate
-from ipchain.register_files.delimited import NumberReader, Table, TableRow, header_words, read_table
-from ipchain.scenario.data.offices import names_of
-from ipchain.scenario.yaml.guard import SCENARIO
+from ipchain.register_files.delimited import NumberReader, Table, TableRow, read_table, split_header_words
+from ipchain.scenario.data.offices import index_office_names
+from ipchain.scenario.yaml.guard import SCENARIO_LIMITS
 
 _EXAMPLE_HEADER: Final = "from,to,one_way_ms"
 _CODE: Final = re.compile(r"[A-Za-z]{2}|[A-Z][0-9]")
@@ -129,8 +129,8 @@ def _is_lost(cell: str) -> bool:
 
 
 def _read_delay_table(raw: bytes, name: str) -> Table:
-    if len(raw) > SCENARIO.size_bytes:
-        message = f"the table is too large: {len(raw):,} bytes; {SCENARIO.size_bytes >> 20} MiB are allowed"
+    if len(raw) > SCENARIO_LIMITS.size_bytes:
+        message = f"the table is too large: {len(raw):,} bytes; {SCENARIO_LIMITS.size_bytes >> 20} MiB are allowed"
         raise ScenarioError([Problem("E107", Position(Source(name, ()), 1, 1), message)])
     return read_table(raw, name, _find_pair_columns, _is_matrix, example=_EXAMPLE_HEADER)
 
@@ -144,7 +144,7 @@ def _find_pair_columns(header: Sequence[str]) -> tuple[int, int] | None:
     """Find the columns of sender and receiver, named like `from` or `source office`, but not `source ip`."""
     titles = []
     for cell in header:
-        words = [word for word in header_words(cell) if word not in {"office", "code", "node", "site"}]
+        words = [word for word in split_header_words(cell) if word not in {"office", "code", "node", "site"}]
         titles.append(" ".join(words))
 
     sender_column = next((index for index, title in enumerate(titles) if title in _SENDER_WORDS), None)
@@ -183,7 +183,9 @@ def _read_pair_list(
 ) -> Iterator[_Measurement]:
     """Yield the measurements of a table that has one row per sender and receiver."""
     units = _find_units_row(table) or TableRow(0, ())
-    labels = [" ".join(header_words(f"{cell} {units.cell(index)}")) for index, cell in enumerate(table.header.cells)]
+    labels = [
+        " ".join(split_header_words(f"{cell} {units.cell(index)}")) for index, cell in enumerate(table.header.cells)
+    ]
     delay_column = _choose_delay_column(labels, table)
     # Without a column of units, the index lies past the last cell, which reads as empty.
     unit_column = next((index for index, label in enumerate(labels) if label in {"unit", "units"}), len(labels))
@@ -238,8 +240,8 @@ def _read_matrix(table: Table, problems: list[Problem]) -> Iterator[_Measurement
     if code_column >= len(header) or any(row.cell(code_column) == header[code_column] != "" for row in rows):
         header = (*header[:code_column], "", *header[code_column:])  # the R language omits the corner cell
 
-    corner_words = header_words(header[code_column])
-    label = " ".join((*corner_words, *header_words(_read_title(table))))
+    corner_words = split_header_words(header[code_column])
+    label = " ".join((*corner_words, *split_header_words(_read_title(table))))
     if _ONE_WAY.search(label) and _ROUND_TRIP.search(label):
         message = "the title speaks of one-way delays and of round trips"
         problems.append(table.problem(table.header, InvalidValue("E208", message, "take one of the two away")))
@@ -295,7 +297,7 @@ def _check_code(cell: str, table: Table) -> InvalidValue | None:
         return None
     if table.is_encoding_guessed and not cell.isascii():
         return InvalidValue("E108", "this line is not UTF-8 text", "save the file as 'UTF-8'")
-    code = names_of().get(cell.casefold())
+    code = index_office_names().get(cell.casefold())
     note = f"write '{code}'" if code else "write two capital letters"
     return InvalidValue("E401", f"'{truncate(cell)}' is no ST.3 code", note)
 

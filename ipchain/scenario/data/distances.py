@@ -26,7 +26,7 @@ FIBRE_SHARE: Final = Fraction(2, 3)
 CABLE_DETOUR: Final = Fraction(8, 5)
 """Ratio of the cable's length to the great-circle distance; illustrative."""
 
-LEAST_DELAY_US: Final = 500
+MIN_DELAY_US: Final = 500
 """Delay between two offices of one city; illustrative."""
 
 _SCALE: Final = 10**18
@@ -43,7 +43,7 @@ def one_way_delay_us(
     *,
     detour: Fraction = CABLE_DETOUR,
     share: Fraction = FIBRE_SHARE,
-    least_us: Micros = LEAST_DELAY_US,
+    least_us: Micros = MIN_DELAY_US,
 ) -> Micros:
     """Return the one-way delay between two places, rounded to the nearest microsecond and at least `least_us`.
 

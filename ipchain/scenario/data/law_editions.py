@@ -24,20 +24,20 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
 from ipchain.problems import Problem, ScenarioError, truncate
 from ipchain.rights.clauses import EDITION_2027, EDITIONS, ENTITLEMENT, FIRST_EDITION, NEWEST_EDITION
-from ipchain.rights.law import law_in
+from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.unknown_law import unknown_profile
-from ipchain.scenario.data.office_law import LAW_KEYS, came_with_2027, legal_profile
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, known_codes, law_tree
-from ipchain.scenario.data.st3 import listed_offices
-from ipchain.scenario.files import shipped
-from ipchain.scenario.yaml.forms import ARTICLE, FACT_KEYS, form
-from ipchain.scenario.yaml.guard import MOST_DEPTH
+from ipchain.rights.unknown_law import build_unknown_profile
+from ipchain.scenario.data.office_law import LAW_KEYS, is_new_in_2027, parse_legal_profile
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file, read_law_tree
+from ipchain.scenario.data.st3 import load_st3_offices
+from ipchain.scenario.files import find_shipped_folder
+from ipchain.scenario.yaml.forms import ARTICLE, FACT_KEYS, open_form
+from ipchain.scenario.yaml.guard import MAX_NESTING_DEPTH
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, read_tree
 from ipchain.sentences.citation import with_article
 
-INVENTED: Final = "invented"
+INVENTED_OFFICES_KEY: Final = "invented"
 """The key under which all invented offices share their facts. The key of a real office is its code."""
 
 Facts = Mapping[str, tuple[str, ...]]
@@ -61,7 +61,7 @@ class LawChange(NamedTuple):
     after: str
 
 
-def installed_law(offices: Iterable[OfficeId], edition: str = NEWEST_EDITION) -> str:
+def format_installed_law(offices: Iterable[OfficeId], edition: str = NEWEST_EDITION) -> str:
     """Write the law of these offices: the edition, corrected where their installed files state other values."""
     corrections_by_office = {}
     for office_key in sorted(set(map(_get_office_key, offices))):
@@ -72,9 +72,9 @@ def installed_law(offices: Iterable[OfficeId], edition: str = NEWEST_EDITION) ->
 
 def _find_changed_values(office_key: str, edition: str) -> Facts:
     """Find the corrections that change a value. A better source alone is no new law that a ledger must adopt."""
-    frozen_facts = _editions()[edition].get(office_key, {})
+    frozen_facts = _read_editions()[edition].get(office_key, {})
     changed_facts = {}
-    for path, fact in corrections(office_key, edition).items():
+    for path, fact in find_installed_corrections(office_key, edition).items():
         general_path = path.partition("_by_kind")[0]
         frozen_fact = frozen_facts.get(path) or frozen_facts.get(general_path, ())
         if fact[:1] != frozen_fact[:1]:  # a slice, because an absent fact is empty
@@ -82,10 +82,10 @@ def _find_changed_values(office_key: str, edition: str) -> Facts:
     return changed_facts
 
 
-def corrections(office_key: str, edition: str = NEWEST_EDITION) -> Facts:
+def find_installed_corrections(office_key: str, edition: str = NEWEST_EDITION) -> Facts:
     """Find the facts in which an installed file differs from an edition. Facts newer than the edition are ignored."""
-    frozen_facts = _editions()[edition].get(office_key, {})
-    installed_facts = _installed(office_key)
+    frozen_facts = _read_editions()[edition].get(office_key, {})
+    installed_facts = _read_installed_facts(office_key)
     comparable_facts = installed_facts if edition >= EDITION_2027 else _without_facts_of_2027(installed_facts)
     paths = sorted({*frozen_facts, *comparable_facts})
     return {
@@ -93,7 +93,7 @@ def corrections(office_key: str, edition: str = NEWEST_EDITION) -> Facts:
     }
 
 
-def corrections_in(law: str, office: OfficeId) -> Facts:
+def parse_corrections(law: str, office: OfficeId) -> Facts:
     """Parse the corrections that a law states for one office. Raises InvalidLaw."""
     corrections_json = law.partition(" ")[2] or "{}"
     try:
@@ -103,7 +103,7 @@ def corrections_in(law: str, office: OfficeId) -> Facts:
     return corrections_by_office.get(_get_office_key(office), {})
 
 
-def profiles_under(law: str, offices: Iterable[OfficeId]) -> dict[OfficeId, LegalProfile]:
+def load_profiles_under(law: str, offices: Iterable[OfficeId]) -> dict[OfficeId, LegalProfile]:
     """Return the profile of each office under a law. Raises UnknownEdition and InvalidLaw."""
     return {office: with_non_members(_build_profile(law, office), law) for office in offices}
 
@@ -117,21 +117,21 @@ def with_non_members(profile: LegalProfile, law: str) -> LegalProfile:
     return msgspec.structs.replace(profile, facts={**profile.facts, **non_member_facts})
 
 
-def non_members(profile: LegalProfile) -> frozenset[OfficeId]:
+def find_treaty_non_members(profile: LegalProfile) -> frozenset[OfficeId]:
     """Find the states that are outside the Madrid or the Hague system."""
     return frozenset().union(*(fact.value for path, fact in profile.facts.items() if path.endswith(".non_members")))
 
 
-def adopted_profiles(version: str, offices: Iterable[OfficeId]) -> dict[OfficeId, LegalProfile] | None:
+def load_adopted_profiles(version: str, offices: Iterable[OfficeId]) -> dict[OfficeId, LegalProfile] | None:
     """Return the profiles that an `upgrade` adopts; None if its version is no valid law. Raises UnknownEdition."""
     try:
-        law = law_in(version)
-        return profiles_under(law, offices) if law else None
+        law = parse_law_version(version)
+        return load_profiles_under(law, offices) if law else None
     except InvalidLaw:
         return None
 
 
-def changes(before: str, after: str, offices: Iterable[OfficeId]) -> Iterator[LawChange]:
+def compare_laws(before: str, after: str, offices: Iterable[OfficeId]) -> Iterator[LawChange]:
     """Yield the values that differ between two laws. Raises UnknownEdition and InvalidLaw."""
     for office in offices:
         old_values = {path: fact[0] for path, fact in _resolve_facts(before, office).items()}
@@ -141,13 +141,13 @@ def changes(before: str, after: str, offices: Iterable[OfficeId]) -> Iterator[La
                 yield LawChange(office, path, old_values.get(path, ""), new_values.get(path, ""))
 
 
-def cited_values(office: OfficeId) -> Iterator[str]:
+def format_cited_facts(office: OfficeId) -> Iterator[str]:
     """Yield each fact of an installed office file as one line, with its source."""
-    for path, (value, source, _, confidence, _, article) in _with_articles(office).items():
+    for path, (value, source, _, confidence, _, article) in _read_installed_facts_with_articles(office).items():
         yield f"{path}: {value}  ({with_article(source, article)}; {confidence})"
 
 
-def edition_of(law: str) -> str:
+def get_edition(law: str) -> str:
     """Return the edition that a law builds on."""
     return law.partition(" ")[0]
 
@@ -156,17 +156,17 @@ def edition_of(law: str) -> str:
 def _build_profile(law: str, office: OfficeId) -> LegalProfile:
     """Build a profile by writing the facts as an office file and parsing that, so that both pass the same checks."""
     facts = _resolve_facts(law, office)
-    if not facts and office in listed_offices():
-        return unknown_profile(office, edition_of(law))
-    document = _nest_facts(facts, _with_articles(_get_office_key(office)))
+    if not facts and office in load_st3_offices():
+        return build_unknown_profile(office, get_edition(law))
+    document = _nest_facts(facts, _read_installed_facts_with_articles(_get_office_key(office)))
 
     problems: list[Problem] = []
     try:
-        file = form(read_tree(msgspec.json.encode(document), "law"), "the law", LAW_KEYS, problems)
+        file = open_form(read_tree(msgspec.json.encode(document), "law"), "the law", LAW_KEYS, problems)
     except ScenarioError as error:
         file = None
         problems = list(error.problems)
-    profile = legal_profile(office, file, edition_of(law)) if file else None
+    profile = parse_legal_profile(office, file, get_edition(law)) if file else None
     if problems or profile is None:
         raise InvalidLaw(f"the law of {office} is invalid: {problems[0].message}")
     return profile
@@ -190,26 +190,26 @@ def _nest_facts(facts: Facts, installed_facts: Facts) -> dict[str, Any]:
 
 def _resolve_facts(law: str, office: OfficeId) -> Facts:
     """Apply a law's corrections to its edition, for one office. Raises UnknownEdition and InvalidLaw."""
-    edition = edition_of(law)
+    edition = get_edition(law)
     if edition not in EDITIONS:
         known_editions = ", ".join(EDITIONS)
         raise UnknownEdition(
             f"this version of ipchain has no law edition '{truncate(edition)}', only {known_editions}; upgrade it"
         )
 
-    corrected_facts = corrections_in(law, office)
+    corrected_facts = parse_corrections(law, office)
     for path, fact in corrected_facts.items():
         _check_correction(path, fact, edition)
 
     office_key = _get_office_key(office)
-    facts = {**_editions()[edition].get(office_key, {}), **corrected_facts}
+    facts = {**_read_editions()[edition].get(office_key, {}), **corrected_facts}
     if facts:
         return {path: fact for path, fact in facts.items() if fact}
 
     # Data of the first release may name an office that its user added, and records nothing about it.
-    if edition == FIRST_EDITION and (installed_facts := _installed(office_key)):
+    if edition == FIRST_EDITION and (installed_facts := _read_installed_facts(office_key)):
         return _without_facts_of_2027(installed_facts)
-    if office not in listed_offices():
+    if office not in load_st3_offices():
         raise InvalidLaw(f"the law {edition} does not know the office {office}")
     return {}
 
@@ -219,9 +219,9 @@ def _check_correction(path: str, fact: tuple[str, ...], edition: str) -> None:
     keys = path.split(".")
     has_valid_length = len(fact) in {0, len(FACT_KEYS)}
     uses_reserved_key = any(key in FACT_KEYS or key == ARTICLE for key in keys)
-    if not has_valid_length or len(keys) > MOST_DEPTH or uses_reserved_key:
+    if not has_valid_length or len(keys) > MAX_NESTING_DEPTH or uses_reserved_key:
         raise InvalidLaw(f"'{truncate(path)}' must be the path of a fact, with {', '.join(FACT_KEYS)}")
-    if came_with_2027(path) and edition < EDITION_2027:
+    if is_new_in_2027(path) and edition < EDITION_2027:
         raise InvalidLaw(f"the law {edition} has no fact '{path}'; it came with {EDITION_2027}")
 
 
@@ -229,23 +229,25 @@ def _without_facts_of_2027(facts: Facts) -> Facts:
     """Drop the facts that edition 2027-01 introduced, and the kinds of right that it added: those with `kept_by`."""
     new_kinds = {path.split(".")[1] for path in facts if path.endswith(".kept_by")}
     return {
-        path: fact for path, fact in facts.items() if not came_with_2027(path) and new_kinds.isdisjoint(path.split("."))
+        path: fact for path, fact in facts.items() if not is_new_in_2027(path) and new_kinds.isdisjoint(path.split("."))
     }
 
 
 def _get_office_key(office: OfficeId) -> str:
-    return INVENTED if office in ALL_INVENTED_CODES else office
+    return INVENTED_OFFICES_KEY if office in ALL_INVENTED_CODES else office
 
 
 @cache
-def _editions() -> Mapping[str, Mapping[str, Facts]]:
+def _read_editions() -> Mapping[str, Mapping[str, Facts]]:
     """Read the frozen facts, by edition and office key.
 
     A row also holds for all later editions. A row with empty cells removes its fact, and a cell `=` repeats the text
     of the previous edition.
     """
     editions: dict[str, dict[str, dict[str, tuple[str, ...]]]] = {edition: {} for edition in EDITIONS}
-    _header, *rows = csv.reader((shipped("nodes") / "law-editions.csv").read_text(encoding="utf-8").splitlines())
+    _header, *rows = csv.reader(
+        (find_shipped_folder("nodes") / "law-editions.csv").read_text(encoding="utf-8").splitlines()
+    )
     for first_edition, office_key, path, *cells in rows:
         for edition in EDITIONS[EDITIONS.index(first_edition) :]:
             facts = editions[edition].setdefault(office_key, {})
@@ -258,17 +260,17 @@ def _editions() -> Mapping[str, Mapping[str, Facts]]:
     return editions
 
 
-def _installed(office_key: str) -> Facts:
+def _read_installed_facts(office_key: str) -> Facts:
     """Read the facts of an installed office file, without their articles."""
-    return {path: fact[:-1] for path, fact in _with_articles(office_key).items()}
+    return {path: fact[:-1] for path, fact in _read_installed_facts_with_articles(office_key).items()}
 
 
 @cache
-def _with_articles(office_key: str) -> Facts:
+def _read_installed_facts_with_articles(office_key: str) -> Facts:
     """Read the facts of an installed office file, each with its article appended. Empty if there is no file."""
-    if office_key != INVENTED and office_key not in known_codes():
+    if office_key != INVENTED_OFFICES_KEY and office_key not in list_offices_with_file():
         return {}
-    tree = law_tree("invented.yaml" if office_key == INVENTED else f"offices/{office_key}.yaml")
+    tree = read_law_tree("invented.yaml" if office_key == INVENTED_OFFICES_KEY else f"offices/{office_key}.yaml")
     if not isinstance(tree, MapNode):
         return {}
 

@@ -10,21 +10,21 @@ from importlib.resources import files
 from typing import Final, TypeVar
 
 from ipchain.problems import ScenarioError, has_errors, truncate
-from ipchain.register_files.open_points import Survey
+from ipchain.register_files.open_points import ImportSurvey
 from ipchain.register_files.records import FIELDS, NO_STATE, REFUSE, STATES, TAKE, Hints, Names, UnreadableRegister
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import Context, Group, read_fields, write_fields
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.scenario.reading.reader import read
-from ipchain.scenario.reading.repair import repaired_tree
-from ipchain.scenario.sections.holdings import SOURCE, columns_by_field
-from ipchain.scenario.yaml.guard import MOST_BYTES
-from ipchain.scenario.yaml.writing import quoted
+from ipchain.scenario.reading.reader import read_typed_values
+from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.sections.holdings import HOLDINGS_SOURCE, format_columns_by_field
+from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
+from ipchain.scenario.yaml.writing import quote_if_needed
 from ipchain.suggestions import format_short_list
 
 SUFFIX: Final = ".mapping.yaml"
 _HINT_NAMES: Final = frozenset(field.name for field in fields(Hints))
-MAPPING: Final = Group("mapping", tuple(field for field in SOURCE.fields if field.key in _HINT_NAMES))
+MAPPING: Final = Group("mapping", tuple(field for field in HOLDINGS_SOURCE.fields if field.key in _HINT_NAMES))
 _COMMON_FIELDS: Final = ("number", "owner", "status", "words", "filed", "registered", "expires", "classes")
 _OPTIONAL_KEY_HELP: Final = {
     "kind": f"one of {format_short_list(kind.value for kind in Kind)}, for records that do not show theirs",
@@ -33,18 +33,18 @@ _OPTIONAL_KEY_HELP: Final = {
     "owner_address": "yes, if an address follows each name",
 }
 _MAX_OWNER_LINES: Final = 1_000
-_MAX_OWNER_BYTES: Final = MOST_BYTES // 2
-Own = TypeVar("Own", bound=Hints)
+_MAX_OWNER_BYTES: Final = MAX_DATA_FILE_BYTES // 2
+HintsType = TypeVar("HintsType", bound=Hints)
 
 
-def with_mapping(hints: Own, name: str, read_file: Callable[[str], bytes]) -> Own:
+def with_mapping(hints: HintsType, name: str, read_file: Callable[[str], bytes]) -> HintsType:
     """Fill in what `hints` leaves open from a mapping file or a shipped mapping.
 
     Raises ScenarioError and UnreadableRegister.
     """
-    parsed = repaired_tree(_read_mapping(name, read_file), name, allow_large=False)
+    parsed = parse_with_repairs(_read_mapping(name, read_file), name, allow_large=False)
     report = ProblemReport([*parsed.problems])
-    block = read(parsed.tree, MAPPING, report) if parsed.tree else None
+    block = read_typed_values(parsed.tree, MAPPING, report) if parsed.tree else None
     if block is None or has_errors(report.problems):
         raise ScenarioError(report.problems)
 
@@ -74,7 +74,7 @@ def _read_mapping(name: str, read_file: Callable[[str], bytes]) -> bytes:
     return read_file(name)
 
 
-def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
+def draft_mapping_file(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
     """Yield the lines of a guessed mapping file. Open questions and sample values of each column are comments."""
     yield "# A guess. Correct it, and name this file with --mapping, or with 'mapping' in a scenario's holdings."
     yield from (f"# To check: {point}" for point in survey.points)
@@ -86,27 +86,27 @@ def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
     yield from _list_sample_values(survey)
 
 
-def _draft_simple_keys(survey: Survey, hints: Hints) -> Iterator[str]:
+def _draft_simple_keys(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
     records = hints.records or next((sheet.records for sheet in survey.sheets if sheet.records), "")
-    simple_hints = replace(survey.likely_hints(), records=records, columns=(), statuses=(), kinds=(), owners=())
+    simple_hints = replace(survey.guess_owner_hints(), records=records, columns=(), statuses=(), kinds=(), owners=())
     values = write_fields(MAPPING.fields, simple_hints)
     yield from (f"{key}: {text}" for key, text in values.items())
     yield from (f"# {key}: {text}" for key, text in _OPTIONAL_KEY_HELP.items() if key not in values)
 
 
-def _draft_columns(survey: Survey, hints: Hints) -> Iterator[str]:
+def _draft_columns(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
     known_columns = (*hints.columns, *(pair for sheet in survey.sheets for pair in sheet.guessed))
     columns = [*(pair for pair in known_columns if pair[0] not in dict(survey.guess)), *survey.guess]
     yield f"# The fields are {', '.join(FIELDS)}."
     yield "columns:" if columns else "columns: {}"
-    yield from (f"  {field}: {text}" for field, text in columns_by_field(columns).items())
+    yield from (f"  {field}: {text}" for field, text in format_columns_by_field(columns).items())
 
     mapped_fields = {*dict(columns), *survey.used.values()}
     if missing_fields := format_short_list(field for field in _COMMON_FIELDS if field not in mapped_fields):
         yield f"# Add to the columns, if the files have them: {missing_fields}."
 
 
-def _draft_word_meanings(survey: Survey, hints: Hints, key: str, field: str, choices: list[str]) -> Iterator[str]:
+def _draft_word_meanings(survey: ImportSurvey, hints: Hints, key: str, field: str, choices: list[str]) -> Iterator[str]:
     """Yield the table from the words in the column of `field` to `choices`. Unknown words get an empty meaning."""
     # While several columns are possible, none of their words needs a meaning yet.
     is_column_chosen = len(survey.choices.get(field, ())) <= 1
@@ -116,7 +116,7 @@ def _draft_word_meanings(survey: Survey, hints: Hints, key: str, field: str, cho
         yield f"# {key}: {{WORD: MEANING}}, for the words of a column that you add; {format_short_list(choices, 30)}"
         return
     yield f"{key}:  # each is one of {', '.join(choices)}"
-    yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in meanings)
+    yield from (f"  {quote_if_needed(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in meanings)
 
 
 def _draft_owners(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
@@ -131,7 +131,7 @@ def _draft_owners(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
     for index, (text, names) in enumerate((*hints.owners, *guesses.items())):
         is_guess = text in guesses
         comment_mark = "# " if is_guess else ""
-        line = f"  {comment_mark}{quoted(text, in_flow=True)}: {json.dumps(names, ensure_ascii=False)},"
+        line = f"  {comment_mark}{quote_if_needed(text, in_flow=True)}: {json.dumps(names, ensure_ascii=False)},"
         remaining_bytes -= len(line.encode(errors="replace"))
         if is_guess and (remaining_bytes < 0 or index >= _MAX_OWNER_LINES):
             yield "  # There is no room for the others: correct them in the register."
@@ -140,7 +140,7 @@ def _draft_owners(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
     yield "  }"
 
 
-def _list_sample_values(survey: Survey) -> Iterator[str]:
+def _list_sample_values(survey: ImportSurvey) -> Iterator[str]:
     yield "# The columns, their first values, and what they are read as without this file:"
     for column in dict.fromkeys((*survey.used, *survey.values)):
         # A column with few values may hold statuses, so all of them are shown.

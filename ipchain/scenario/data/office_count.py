@@ -3,9 +3,9 @@
 from itertools import cycle
 from typing import Final
 
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, known_codes
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.reading.binding import TRIAL
-from ipchain.scenario.reading.scalars import office_count
+from ipchain.scenario.reading.scalars import parse_office_count
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
 
 _SECOND_OFFICE_IN_MUNICH: Final = "EP"
@@ -52,14 +52,14 @@ def _replace_value(group: MapNode, key: str, value: Node) -> MapNode:
 
 def _expand_count(node: Node) -> Node:
     """Turn a valid count into a mapping of invented offices. Return any other node unchanged."""
-    count = office_count(node.text) if isinstance(node, ScalarNode) else None
+    count = parse_office_count(node.text) if isinstance(node, ScalarNode) else None
     if not isinstance(count, int):
         return node
 
     def build_mapping(values: dict[str, Node]) -> MapNode:
         return MapNode(node.spot, tuple(Entry(ScalarNode(node.spot, key), value) for key, value in values.items()))
 
-    real_offices = [code for code in known_codes() if code != _SECOND_OFFICE_IN_MUNICH]
+    real_offices = [code for code in list_offices_with_file() if code != _SECOND_OFFICE_IN_MUNICH]
     offices: dict[str, Node] = {}
     for code, nearby_office in zip(ALL_INVENTED_CODES[:count], cycle(real_offices)):
         name = ScalarNode(node.spot, f"Office {code}")

@@ -33,12 +33,12 @@ from ipchain.rights.legal_profile import (
     TransferRules,
     Transition,
     UnrecordableLicence,
-    path_for,
+    resolve_fact_path,
 )
-from ipchain.scenario.yaml.forms import Form, Parse, make_choice_parser, not_listed, one_of
-from ipchain.scenario.yaml.money import currency
+from ipchain.scenario.yaml.forms import Form, Parse, explain_unlisted_word, make_choice_parser, make_enum_parser
+from ipchain.scenario.yaml.money import parse_currency
 from ipchain.scenario.yaml.tree import MapNode
-from ipchain.scenario.yaml.values import calendar_date, legal_term, parse_bool, parse_whole_number, share
+from ipchain.scenario.yaml.values import parse_bool, parse_date, parse_legal_term, parse_share, parse_whole_number
 
 _WEEKDAYS: Final = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 
@@ -47,7 +47,7 @@ def _parse_weekend(text: str) -> frozenset[int] | InvalidValue:
     """Read `saturday and sunday` or `none` as `date.weekday` numbers."""
     days = [word for word in text.lower().replace(",", " ").split() if word not in {"and", "none"}]
     if unknown_days := [day for day in days if day not in _WEEKDAYS]:
-        return not_listed(unknown_days[0], _WEEKDAYS)
+        return explain_unlisted_word(unknown_days[0], _WEEKDAYS)
     if set(days) == set(_WEEKDAYS):
         return InvalidValue("E302", "an office that is closed on all seven days can take no act", "leave one out")
     return frozenset(map(_WEEKDAYS.index, days))
@@ -55,12 +55,12 @@ def _parse_weekend(text: str) -> frozenset[int] | InvalidValue:
 
 def _parse_limit(text: str) -> Term | str | InvalidValue:
     """Read a term, or `none` for no limit."""
-    return text if text == "none" else legal_term(text)
+    return text if text == "none" else parse_legal_term(text)
 
 
 def _parse_window(text: str) -> Term | str | InvalidValue:
     """Read a term, `no limit` or `not offered`."""
-    return text if text in {NO_LIMIT, NOT_OFFERED} else legal_term(text)
+    return text if text in {NO_LIMIT, NOT_OFFERED} else parse_legal_term(text)
 
 
 def _make_list_parser(parse: Parse[Any]) -> Parse[tuple[Any, ...]]:
@@ -77,18 +77,18 @@ def _make_list_parser(parse: Parse[Any]) -> Parse[tuple[Any, ...]]:
 
 _TERM_ENDS: Final = ("anniversary", "day-before", "month-end")
 _DUTY_PARSERS: Final[Mapping[str, Parse[Any]]] = {
-    "due": _make_list_parser(legal_term),
+    "due": _make_list_parser(parse_legal_term),
     "runs_from": make_choice_parser(("filing", "registration")),
-    "every": legal_term,
+    "every": parse_legal_term,
     "falls_on": make_choice_parser(_TERM_ENDS),
     "while": make_choice_parser(("live", "pending", "protected")),
-    "opens": _make_list_parser(legal_term),
-    "plain_for": legal_term,
-    "grace": lambda text: Term() if text == "none" else legal_term(text),
+    "opens": _make_list_parser(parse_legal_term),
+    "plain_for": parse_legal_term,
+    "grace": lambda text: Term() if text == "none" else parse_legal_term(text),
     "counts_from": make_choice_parser(("due", "anniversary", "grace-end", "last-day")),
     "amount": _make_list_parser(parse_whole_number),
     "per_class": _make_list_parser(parse_whole_number),
-    "surcharge": lambda text: share(text) if "%" in text else parse_whole_number(text),
+    "surcharge": lambda text: parse_share(text) if "%" in text else parse_whole_number(text),
     "surcharge_per_class": _make_list_parser(parse_whole_number),
     "surcharge_limit": parse_whole_number,
     "surcharge_monthly": parse_bool,
@@ -97,8 +97,8 @@ _DECIDER: Final = make_choice_parser(("office", "court", "either"))
 _RESULT_DAYS: Final = ("start", "request", "decision")
 _TRANSITION_KEYS: Final = {"filed_before": TermStart.FILING, "registered_before": TermStart.REGISTRATION}
 _TRANSITION_PARSERS: Final[Mapping[str, Parse[Any]]] = {
-    **dict.fromkeys(("protection.term", "protection.at_least", "protection.most"), legal_term),
-    "protection.term_from": one_of(TermStart),
+    **dict.fromkeys(("protection.term", "protection.at_least", "protection.most"), parse_legal_term),
+    "protection.term_from": make_enum_parser(TermStart),
     "protection.ends": make_choice_parser(_TERM_ENDS),
     **{f"duties.{name}.due": _DUTY_PARSERS["due"] for name in FEES},
 }
@@ -112,14 +112,14 @@ FACTS: Final[Mapping[str, Parse[Any]]] = {
     "registers.KIND.excludes_others": parse_bool,
     "registers.KIND.transferable": parse_bool,
     "registers.KIND.licensable": parse_bool,
-    "registers.design.deferment": legal_term,
-    "registers.KIND.protection.renewal_opens": legal_term,
+    "registers.design.deferment": parse_legal_term,
+    "registers.KIND.protection.renewal_opens": parse_legal_term,
     "madrid.member": parse_bool,
     "pct.member": parse_bool,
-    "pct.national_phase": legal_term,
+    "pct.national_phase": parse_legal_term,
     "hague.member": parse_bool,
     "hague.refusal_months": parse_whole_number,
-    "registers.trade-mark.challenges.non-use.after": legal_term,
+    "registers.trade-mark.challenges.non-use.after": parse_legal_term,
     "registers.trade-mark.challenges.non-use.runs_from": make_choice_parser(("registration", "opposition-end")),
     "registers.trade-mark.challenges.non-use.decider": _DECIDER,
     "registers.trade-mark.challenges.non-use.counts_from": make_choice_parser((*_RESULT_DAYS, "period-end")),
@@ -144,19 +144,19 @@ FACTS: Final[Mapping[str, Parse[Any]]] = {
     },
     "registers.KIND.rank.knowledge_counts": parse_bool,
     "registers.KIND.rank.unrecordable_binds": parse_bool,
-    "registers.KIND.rank.pledge_effect": one_of(Effect),
+    "registers.KIND.rank.pledge_effect": make_enum_parser(Effect),
     "registers.trade-mark.rank.move_together": parse_bool,
-    "fees.currency": currency,
+    "fees.currency": parse_currency,
     **{f"registers.KIND.duties.{name}.{key}": parse for name in FEES for key, parse in _DUTY_PARSERS.items()},
     **{
         f"licence.{key}_by_kind.KIND": parse_bool
         for key in ("recordable", "exclusivity_blocks", "partial_territory", "partial_goods", "sublicence")
     },
     "transfer.partial_goods_by_kind.KIND": parse_bool,
-    "transfer.record_within_by_kind.KIND": legal_term,
+    "transfer.record_within_by_kind.KIND": parse_legal_term,
     "registers.KIND.royalties.shared": parse_bool,
     "registers.KIND.royalties.after_end": parse_bool,
-    "registers.KIND.protection.at_least": legal_term,
+    "registers.KIND.protection.at_least": parse_legal_term,
     **{
         f"registers.KIND.{key}.{_DATE_PLACEHOLDER}.{path}": parse
         for key in _TRANSITION_KEYS
@@ -175,10 +175,10 @@ In a path, `KIND` stands for every kind of right and `DAY` for any date. Rules r
 reports with `LegalProfile.fact`.
 """
 
-FACT_PATHS: Final = {path_for(path, kind): parse for path, parse in FACTS.items() for kind in Kind}
+FACT_PATHS: Final = {resolve_fact_path(path, kind): parse for path, parse in FACTS.items() for kind in Kind}
 
 
-def came_with_2027(path: str) -> bool:
+def is_new_in_2027(path: str) -> bool:
     """Return whether this is the path of a fact that the editions before 2027-01 lack."""
     return _replace_date_with_placeholder(path) in FACT_PATHS
 
@@ -226,7 +226,7 @@ class _RepresentationRequirement(Enum):
     ON_REFUSAL = "on_refusal"
 
 
-def legal_profile(office: OfficeId, file: Form, edition: str = NEWEST_EDITION) -> LegalProfile | None:
+def parse_legal_profile(office: OfficeId, file: Form, edition: str = NEWEST_EDITION) -> LegalProfile | None:
     """Parse the law in an office file. Return None if a required group is invalid; the form collects the problems."""
     opposition: dict[Kind, Opposition] = {}
     protection: dict[Kind, Protection] = {}
@@ -246,7 +246,7 @@ def legal_profile(office: OfficeId, file: Form, edition: str = NEWEST_EDITION) -
     transfer = _read_transfer_rules(file)
     madrid = _read_madrid_rules(file)
     if representation := file.part("representation", _list_keys("representation"), needed=False):
-        representation.fact("required_if", one_of(_RepresentationRequirement))
+        representation.fact("required_if", make_enum_parser(_RepresentationRequirement))
     facts = dict(_read_optional_facts(file, ""))
     if licence is None or transfer is None:
         return None
@@ -306,7 +306,7 @@ def _read_transition_facts(register: Form, key: str, path: str) -> Iterator[tupl
     date_keys = [entry.key for entry in node.entries] if isinstance(node, MapNode) else []
     group = register.part(key, [date_key.text for date_key in date_keys])
     for date_key in date_keys:
-        cut_off = calendar_date(date_key.text)
+        cut_off = parse_date(date_key.text)
         if isinstance(cut_off, InvalidValue):
             register.problems.append(Problem(cut_off.code, date_key.spot, cut_off.message, cut_off.note))
             continue
@@ -334,11 +334,11 @@ def _build_transitions(facts: Mapping[str, Fact[Any]]) -> tuple[Transition, ...]
 
 def _read_opposition(register: Form, path: str) -> Opposition | None:
     group = register.part("opposition", _list_keys(f"{path}.opposition"))
-    mode = group.fact("mode", one_of(OppositionMode)) if group else None
+    mode = group.fact("mode", make_enum_parser(OppositionMode)) if group else None
     if group is None or mode is None:
         return None
     has_window = mode.value is not OppositionMode.NONE
-    window = group.fact("window", legal_term, needed=has_window and register.node.get("kept_by") is None)
+    window = group.fact("window", parse_legal_term, needed=has_window and register.node.get("kept_by") is None)
     if window and not has_window:
         spot = group.node.entries[-1].key.spot
         group.problems.append(Problem("E209", spot, "where nothing can be opposed there is no window", "take it away"))
@@ -350,11 +350,11 @@ def _read_protection(register: Form, path: str) -> Protection | None:
     if group is None:
         return None
     renewable = group.fact("renewable", parse_bool)
-    grace = group.fact("grace", legal_term, needed=False)
-    longest_term = group.fact("most", legal_term, needed=False)
-    term_from = group.fact("term_from", one_of(TermStart), needed=False)
+    grace = group.fact("grace", parse_legal_term, needed=False)
+    longest_term = group.fact("most", parse_legal_term, needed=False)
+    term_from = group.fact("term_from", make_enum_parser(TermStart), needed=False)
     can_end_at_once = term_from is not None and term_from.value is TermStart.PUBLICATION
-    term = group.fact("term", lambda text: Term() if can_end_at_once and text == "0 days" else legal_term(text))
+    term = group.fact("term", lambda text: Term() if can_end_at_once and text == "0 days" else parse_legal_term(text))
     return Protection(term, renewable, grace, longest_term, term_from) if term and renewable else None
 
 
@@ -363,7 +363,7 @@ def _read_licence_rules(file: Form) -> LicenceRules | None:
     if group is None:
         return None
     recordable = group.fact("recordable", parse_bool)
-    effect = group.fact("effect", one_of(Effect))
+    effect = group.fact("effect", make_enum_parser(Effect))
     exclusivity_blocks = group.fact("exclusivity_blocks", parse_bool)
     partial_territory = group.fact("partial_territory", parse_bool, needed=False)
     sublicence = group.fact("sublicence", parse_bool, needed=False)
@@ -409,7 +409,7 @@ def _read_effect_by_kind(rules: Form) -> Mapping[Kind, Fact[Effect]]:
     group = rules.part("effect_by_kind", [kind.value for kind in Kind], needed=False)
     if group is None:
         return {}
-    facts = ((kind, group.fact(kind.value, one_of(Effect), needed=False)) for kind in Kind)
+    facts = ((kind, group.fact(kind.value, make_enum_parser(Effect), needed=False)) for kind in Kind)
     return {kind: fact for kind, fact in facts if fact is not None}
 
 
@@ -417,11 +417,11 @@ def _read_transfer_rules(file: Form) -> TransferRules | None:
     group = file.part("transfer", _list_keys("transfer"))
     if group is None:
         return None
-    effect = group.fact("effect", one_of(Effect))
+    effect = group.fact("effect", make_enum_parser(Effect))
     partial_goods = group.fact("partial_goods", parse_bool, needed=False)
     # Only a race-notice system depends on the period for recordal, so only there is it required.
     is_race_notice = effect is not None and effect.value is Effect.RACE_NOTICE
-    record_within = group.fact("record_within", legal_term, needed=is_race_notice)
+    record_within = group.fact("record_within", parse_legal_term, needed=is_race_notice)
     return TransferRules(effect, partial_goods, record_within, _read_effect_by_kind(group)) if effect else None
 
 
@@ -430,7 +430,7 @@ def _read_madrid_rules(file: Form) -> MadridRules:
     if group is None:
         return MadridRules()
     licence_has_effect = group.fact("ib_licence_effect", parse_bool, needed=False)
-    opt_out = group.fact("ib_licence_opt_out", one_of(OptOut), needed=False)
+    opt_out = group.fact("ib_licence_opt_out", make_enum_parser(OptOut), needed=False)
     if opt_out is not None and (licence_has_effect is None or licence_has_effect.value):
         spot = group.node.entries[-1].key.spot
         message = "an office opts out only where the entry has no effect"

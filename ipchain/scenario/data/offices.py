@@ -26,17 +26,17 @@ from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId, PartyId
 from ipchain.problems import Edit, InvalidValue, Position, Problem, ScenarioError, truncate
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.unknown_law import unknown_profile
-from ipchain.scenario.data.office_law import LAW_KEYS, legal_profile
-from ipchain.scenario.data.st3 import former_name, listed_offices
-from ipchain.scenario.files import shipped
+from ipchain.rights.unknown_law import build_unknown_profile
+from ipchain.scenario.data.office_law import LAW_KEYS, parse_legal_profile
+from ipchain.scenario.data.st3 import find_withdrawn_code_name, load_st3_offices
+from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
-from ipchain.scenario.reading.scalars import MOST_COUNTED_OFFICES
-from ipchain.scenario.yaml.forms import Form, form, make_choice_parser
-from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree, tree_and_problems
-from ipchain.scenario.yaml.values import degrees, free_text
+from ipchain.scenario.reading.scalars import MAX_INVENTED_OFFICES
+from ipchain.scenario.yaml.forms import Form, make_choice_parser, open_form
+from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, parse_tree, read_tree
+from ipchain.scenario.yaml.values import parse_degrees, parse_free_text
 from ipchain.structs import replaceable
-from ipchain.suggestions import format_short_list, nearest
+from ipchain.suggestions import find_nearest_word, format_short_list
 
 
 @replaceable
@@ -91,10 +91,10 @@ INVENTED_CODES: Final = tuple(OfficeId(f"Q{letter}") for letter in "MNOPQRSTUVWX
 ALL_INVENTED_CODES: Final = (
     *INVENTED_CODES,
     *(OfficeId(f"{letter}{digit}") for letter in ascii_uppercase for digit in digits),
-)[:MOST_COUNTED_OFFICES]
+)[:MAX_INVENTED_OFFICES]
 """Further invented offices have a letter and a digit, which no real office has."""
 
-MOST_OFFICES: Final = 128
+MAX_OFFICES: Final = 128
 
 _HEADER_KEYS: Final = (
     "code", "name", "names", "machine_made", "known_as", "city", "latitude", "longitude", "time_zone", "region",
@@ -111,17 +111,19 @@ _TIME_ZONE: Final = re.compile(r"[A-Z][A-Za-z]+(?:/[A-Z][A-Za-z_]+)+")
 @cache
 def load_profile(code: str) -> OfficeProfile:
     """Load a real office by its code, such as EM. Without a file its law is unknown. Raises UsageError."""
-    if code in known_codes():
-        return _parse_office_file(law_tree(f"offices/{code}.yaml"))
+    if code in list_offices_with_file():
+        return _parse_office_file(read_law_tree(f"offices/{code}.yaml"))
 
     office = OfficeId(code)
-    row = listed_offices().get(office)
+    row = load_st3_offices().get(office)
     if row is None:
         raise UsageError(f"there is no office code '{truncate(code)}'; see 'ipchain list offices'")
     latitude_udeg = round(float(row.latitude) * 1_000_000)
     longitude_udeg = round(float(row.longitude) * 1_000_000)
     place = Place(row.city, latitude_udeg, longitude_udeg, row.time_zone)
-    return OfficeProfile(office, row.name or row.en, {"en": row.en, "zh": row.zh}, *place, unknown_profile(office))
+    return OfficeProfile(
+        office, row.name or row.en, {"en": row.en, "zh": row.zh}, *place, build_unknown_profile(office)
+    )
 
 
 def read_profile(raw: bytes, name: str) -> OfficeProfile:
@@ -130,12 +132,12 @@ def read_profile(raw: bytes, name: str) -> OfficeProfile:
 
 
 @cache
-def law_tree(file: str) -> Node:
+def read_law_tree(file: str) -> Node:
     """Parse an installed file below `nodes/`. Raises ScenarioError."""
-    return read_tree((shipped("nodes") / file).read_bytes(), f"nodes/{file}")
+    return read_tree((find_shipped_folder("nodes") / file).read_bytes(), f"nodes/{file}")
 
 
-def invented_profile(
+def build_invented_profile(
     code: OfficeId, name: str, near: OfficeId, *, weight: int = 1, review_us: Micros = 0
 ) -> OfficeProfile:
     """Build an invented office in the city of the real office `near`, with the generic law of `nodes/invented.yaml`.
@@ -151,7 +153,7 @@ def invented_profile(
         code,
         name,
         dict.fromkeys(LANGUAGES, name),
-        *place_of(near),
+        *locate_office(near),
         legal=replace(_load_invented_law(), office=code),
         invented=True,
         weight=weight,
@@ -162,8 +164,8 @@ def invented_profile(
 @cache
 def _load_invented_law() -> LegalProfile:
     problems: list[Problem] = []
-    file = form(law_tree("invented.yaml"), "the law of invented offices", LAW_KEYS, problems)
-    law = legal_profile(INVENTED_CODES[0], file) if file else None
+    file = open_form(read_law_tree("invented.yaml"), "the law of invented offices", LAW_KEYS, problems)
+    law = parse_legal_profile(INVENTED_CODES[0], file) if file else None
     if problems or law is None:
         raise ScenarioError(problems)
     return law
@@ -171,7 +173,7 @@ def _load_invented_law() -> LegalProfile:
 
 def _parse_office_file(tree: Node) -> OfficeProfile:
     problems: list[Problem] = []
-    file = form(tree, "an office file", (*_HEADER_KEYS, *LAW_KEYS), problems)
+    file = open_form(tree, "an office file", (*_HEADER_KEYS, *LAW_KEYS), problems)
     profile = _parse_profile(file) if file else None
     if problems or profile is None:
         raise ScenarioError(problems)
@@ -181,23 +183,23 @@ def _parse_office_file(tree: Node) -> OfficeProfile:
 def _parse_profile(file: Form) -> OfficeProfile | None:
     """Parse every key, so that the form collects all problems. Return None if a required value is invalid."""
     code = file.value("code", _parse_code)
-    name = file.value("name", free_text)
+    name = file.value("name", parse_free_text)
     names = _parse_names(file)
     place = _parse_place(file)
 
     # These keys are validated, but are not part of the profile.
     file.value("region", make_choice_parser(REGIONS))
     file.values("machine_made", make_choice_parser(LANGUAGES))
-    file.values("known_as", free_text)
+    file.values("known_as", parse_free_text)
 
-    legal = legal_profile(code or OfficeId("??"), file)
+    legal = parse_legal_profile(code or OfficeId("??"), file)
     if code is None or name is None or names is None or place is None or legal is None:
         return None
     return OfficeProfile(code, name, names, *place, legal)
 
 
 def _parse_place(file: Form) -> Place | None:
-    city = file.value("city", free_text)
+    city = file.value("city", parse_free_text)
     latitude = file.value("latitude", lambda text: _parse_microdegrees(text, 90))
     longitude = file.value("longitude", lambda text: _parse_microdegrees(text, 180))
     time_zone = file.value("time_zone", _parse_time_zone)
@@ -210,7 +212,7 @@ def _parse_names(file: Form) -> Mapping[str, str] | None:
     group = file.part("names", LANGUAGES)
     if group is None:
         return None
-    names = {language: group.value(language, free_text) for language in LANGUAGES}
+    names = {language: group.value(language, parse_free_text) for language in LANGUAGES}
     return {language: name for language, name in names.items() if name is not None}
 
 
@@ -222,7 +224,7 @@ def _parse_code(text: str) -> OfficeId | InvalidValue:
 
 def _parse_microdegrees(text: str, max_degrees: int) -> int | InvalidValue:
     """Parse a coordinate with one to four decimals into millionths of a degree."""
-    microdegrees = degrees(text, max_degrees)
+    microdegrees = parse_degrees(text, max_degrees)
     if isinstance(microdegrees, InvalidValue) or not _DEGREES.fullmatch(text):
         message = f"'{truncate(text)}' is not a place in degrees between -{max_degrees} and {max_degrees}"
         return InvalidValue("E302", message, "write one to four decimals, such as '38.3452'")
@@ -238,22 +240,22 @@ def _parse_time_zone(text: str) -> str | InvalidValue:
 # ---- codes, names and places --------------------------------------------------------------------
 
 
-def is_real(code: str) -> bool:
+def is_real_office(code: str) -> bool:
     """Return whether this is the code of an office of ST.3, with or without a file."""
-    return code in known_codes() or (code not in ALL_INVENTED_CODES and code in listed_offices())
+    return code in list_offices_with_file() or (code not in ALL_INVENTED_CODES and code in load_st3_offices())
 
 
 def is_office_code(code: str) -> bool:
     """Return whether this is the code of a real or an invented office."""
-    return code in ALL_INVENTED_CODES or is_real(code)
+    return code in ALL_INVENTED_CODES or is_real_office(code)
 
 
-def real_codes() -> Mapping[OfficeId, str]:
+def list_real_offices() -> Mapping[OfficeId, str]:
     """Map the code of every office of ST.3 to its English name. Offices with a file come first."""
     return {code: names[0] for code, names in _list_office_names()}
 
 
-def known_codes() -> Mapping[OfficeId, str]:
+def list_offices_with_file() -> Mapping[OfficeId, str]:
     """Map the code of every office that has a file to its English name, sorted by code."""
     return _EnglishNames()
 
@@ -275,16 +277,16 @@ class _EnglishNames(Mapping[OfficeId, str]):
 
 
 @cache
-def names_of() -> Mapping[str, OfficeId]:
+def index_office_names() -> Mapping[str, OfficeId]:
     """Map every casefolded name of an office, in six languages and in short forms, to its code."""
     return {name.casefold(): code for code, names in _list_office_names() for name in names}
 
 
 @cache
-def offices_called(name: str) -> tuple[OfficeId, ...]:
+def find_offices_by_name(name: str) -> tuple[OfficeId, ...]:
     """Find the offices that a known name can mean. It also matches the first of two words: INPI in INPI Brazil."""
     query = " ".join(name.split()).casefold()
-    if query not in names_of():
+    if query not in index_office_names():
         return ()
 
     def is_match(office_name: str) -> bool:
@@ -295,10 +297,10 @@ def offices_called(name: str) -> tuple[OfficeId, ...]:
 
 
 @cache
-def place_of(code: OfficeId) -> Place:
+def locate_office(code: OfficeId) -> Place:
     """Find where a real office is, without parsing its law if possible. Raises UsageError for an unknown code."""
     if code in _find_office_files():
-        header = form(_read_header(code), "an office file", _HEADER_KEYS, [])
+        header = open_form(_read_header(code), "an office file", _HEADER_KEYS, [])
         place = _parse_place(header) if header else None
         if place:
             return place
@@ -309,7 +311,7 @@ def place_of(code: OfficeId) -> Place:
 @cache
 def _list_office_names() -> tuple[tuple[OfficeId, tuple[str, ...]], ...]:
     """List each real office's code with all its names, the English one first."""
-    st3_names = {code: (row.en, row.name or row.en, row.zh) for code, row in listed_offices().items()}
+    st3_names = {code: (row.en, row.name or row.en, row.zh) for code, row in load_st3_offices().items()}
     files = _find_office_files()
     with_file = [(code, _extract_names(_read_header(code), code)) for code in files]
     without_file = [(code, names) for code, names in st3_names.items() if code not in files]
@@ -318,7 +320,7 @@ def _list_office_names() -> tuple[tuple[OfficeId, tuple[str, ...]], ...]:
 
 @cache
 def _find_office_files() -> Mapping[OfficeId, Traversable]:
-    files = (file for file in (shipped("nodes") / "offices").iterdir() if file.name.endswith(".yaml"))
+    files = (file for file in (find_shipped_folder("nodes") / "offices").iterdir() if file.name.endswith(".yaml"))
     files_by_code = {OfficeId(file.name.removesuffix(".yaml")): file for file in files}
     return {code: files_by_code[code] for code in sorted(files_by_code)}
 
@@ -329,7 +331,7 @@ def _read_header(code: OfficeId) -> Node:
     content = _find_office_files()[code].read_bytes()
     file_name = f"nodes/offices/{code}.yaml"
     header_bytes = content.partition(b"\n\n")[0]
-    header = tree_and_problems(header_bytes, file_name)[0]
+    header = parse_tree(header_bytes, file_name)[0]
     return header or read_tree(content, file_name)
 
 
@@ -370,7 +372,7 @@ def parse_offices(top: ParsedMapping, report: ProblemReport) -> tuple[OfficeProf
         if profile := _parse_office_details(code, section.key_positions[code], details, report):
             profiles[profile.code] = profile
     if not section.key_positions:
-        report.add("E206", top.position_of("offices"), "'offices' needs at least one entry", "write 'offices: [EM]'")
+        report.add("E206", top.locate_key("offices"), "'offices' needs at least one entry", "write 'offices: [EM]'")
     return tuple(profiles.values())
 
 
@@ -402,8 +404,8 @@ def _report_invented_offices_in_list(codes: Sequence[Leaf], report: ProblemRepor
 
 
 def _load_real_office(code: str, position: Position, report: ProblemReport) -> OfficeProfile | None:
-    if not is_real(code):
-        unknown_office(code, position, report)
+    if not is_real_office(code):
+        report_unknown_office(code, position, report)
         return None
     return load_profile(code)
 
@@ -457,15 +459,15 @@ def _parse_invented_office(
 
     name = details.get("name", str)
     near = details.leaf("near")
-    if near is not None and not is_real(near.text):
-        unknown_office(near.text, near.spot, report)
+    if near is not None and not is_real_office(near.text):
+        report_unknown_office(near.text, near.spot, report)
         return None
     if name is None or (near is None and needs_near):
         return None
 
     # Without `near`, any real office will do: the coordinates replace its place.
-    nearby_office = OfficeId(near.text) if near else min(known_codes())
-    profile = invented_profile(OfficeId(code), name, nearby_office)
+    nearby_office = OfficeId(near.text) if near else min(list_offices_with_file())
+    profile = build_invented_profile(OfficeId(code), name, nearby_office)
     return replace(profile, court_of=nearby_office if details.get("role", str) else None)
 
 
@@ -498,7 +500,7 @@ def check_courts(top: ParsedMapping, profiles: Sequence[OfficeProfile], report: 
             report.add("E401", details.fields["near"].spot, message, f"add {court.court_of} to the same 'offices'")
 
 
-def parties_of(top: ParsedMapping) -> tuple[Party, ...]:
+def parse_parties(top: ParsedMapping) -> tuple[Party, ...]:
     """Parse the `parties` section, in the order of the file. A party without a `name` is called by its id."""
     section = top.block("parties")
     if section is None:
@@ -516,32 +518,32 @@ def parties_of(top: ParsedMapping) -> tuple[Party, ...]:
     return tuple(parties)
 
 
-def unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
+def report_unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
     """Report a code that no office has (E401), and suggest the office that was probably meant."""
-    if former_office := former_name(text.upper()):
+    if former_office := find_withdrawn_code_name(text.upper()):
         message = f"WIPO ST.3 has given up the code {text.upper()} ({former_office})"
         report.add("E401", spot, message, "write the code of today's office", "'ipchain list offices' shows all codes.")
         return
 
     message = f"there is no office code '{truncate(text)}'"
-    namesakes = offices_called(text)
+    namesakes = find_offices_by_name(text)
     if len(namesakes) > 1:
         choices = " or ".join(f"{code} ({load_profile(code).city})" for code in namesakes)
         report.add("E401", spot, message, f"write {choices}")
         return
 
-    intended_code = names_of().get(text.strip().casefold())
-    if intended_code is None and is_real(text.upper()):
+    intended_code = index_office_names().get(text.strip().casefold())
+    if intended_code is None and is_real_office(text.upper()):
         intended_code = OfficeId(text.upper())
     if intended_code is not None:
         report.add("E401", spot, message, f"{truncate(text)} has the code {intended_code} (WIPO ST.3)")
         return
 
-    similar_name = nearest(text, names_of()) if len(text) > 3 else None
+    similar_name = find_nearest_word(text, index_office_names()) if len(text) > 3 else None
     if similar_name:
-        code = names_of()[similar_name]
+        code = index_office_names()[similar_name]
         edits = [Edit(spot, code)] if spot.marked == text else []
-        report.add("E401", spot, message, f"did you mean {code}, {real_codes()[code]}?", edits=edits)
+        report.add("E401", spot, message, f"did you mean {code}, {list_real_offices()[code]}?", edits=edits)
         return
 
     report.add(

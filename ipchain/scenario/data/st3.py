@@ -10,7 +10,7 @@ from functools import cache
 from typing import NamedTuple
 
 from ipchain.names import OfficeId
-from ipchain.scenario.files import shipped
+from ipchain.scenario.files import find_shipped_folder
 
 
 class Listed(NamedTuple):
@@ -26,12 +26,12 @@ class Listed(NamedTuple):
 
 
 @cache
-def listed_offices() -> Mapping[OfficeId, Listed]:
+def load_st3_offices() -> Mapping[OfficeId, Listed]:
     """Return the offices whose code is still in use, by code and in the order of the table."""
     return {code: row for code, row in _rows().items() if row.city}
 
 
-def former_name(code: str) -> str:
+def find_withdrawn_code_name(code: str) -> str:
     """Return the English name of what a withdrawn code stood for. Empty for any other text."""
     row = _rows().get(OfficeId(code))
     return row.en if row and not row.city else ""
@@ -39,5 +39,5 @@ def former_name(code: str) -> str:
 
 @cache
 def _rows() -> Mapping[OfficeId, Listed]:
-    _, *rows = csv.reader((shipped("nodes") / "st3.csv").read_text(encoding="utf-8").splitlines())
+    _, *rows = csv.reader((find_shipped_folder("nodes") / "st3.csv").read_text(encoding="utf-8").splitlines())
     return {OfficeId(code): Listed(*cells) for code, *cells in rows}

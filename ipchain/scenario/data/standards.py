@@ -11,15 +11,15 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.interop.record_form import RULES, CommonField, CommonModel
-from ipchain.interop.status import Label, Rows, StatusTable, Word
+from ipchain.interop.status import Label, Rows, StatusTable, StatusWord
 from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.rights.lifecycle import State
-from ipchain.scenario.files import shipped
-from ipchain.scenario.yaml.forms import FACT_KEYS, Form, form, one_of
+from ipchain.scenario.files import find_shipped_folder
+from ipchain.scenario.yaml.forms import FACT_KEYS, Form, make_enum_parser, open_form
 from ipchain.scenario.yaml.tree import MapNode, read_tree
-from ipchain.scenario.yaml.values import calendar_date, free_text, parse_bool, parse_whole_number
+from ipchain.scenario.yaml.values import parse_bool, parse_date, parse_free_text, parse_whole_number
 from ipchain.structs import replaceable
 
 LANGUAGES: Final = ("en", "zh")
@@ -49,7 +49,7 @@ def load_standards() -> Standards:
 
 
 def _read_shipped_file(name: str) -> bytes:
-    return (shipped("nodes") / "standards" / name).read_bytes()
+    return (find_shipped_folder("nodes") / "standards" / name).read_bytes()
 
 
 # ---- the common model ---------------------------------------------------------------------------
@@ -58,7 +58,7 @@ def _read_shipped_file(name: str) -> bytes:
 def read_common_model(raw: bytes, name: str) -> CommonModel:
     """Parse the fields of a common model, in the order of the file. Raises ScenarioError with all its problems."""
     problems: list[Problem] = []
-    file = form(read_tree(raw, name), "the common model", ("fields",), problems)
+    file = open_form(read_tree(raw, name), "the common model", ("fields",), problems)
     fields = file.part("fields", tuple(RULES)) if file else None
     model = {
         key: _parse_field(part, key) for key, part in _open_subgroups(fields, (*LANGUAGES, *_REFERENCE_KEYS, "held_by"))
@@ -69,8 +69,8 @@ def read_common_model(raw: bytes, name: str) -> CommonModel:
 
 
 def _parse_field(part: Form, name: str) -> CommonField:
-    meaning = {language: part.value(language, free_text) or "" for language in LANGUAGES}
-    references = {key: part.fact(key, free_text, needed=False) for key in _REFERENCE_KEYS}
+    meaning = {language: part.value(language, parse_free_text) or "" for language in LANGUAGES}
+    references = {key: part.fact(key, parse_free_text, needed=False) for key in _REFERENCE_KEYS}
     by_office = {}
     if held_by := _open_free_group(part, "held_by"):
         for key in _list_keys(held_by):
@@ -86,7 +86,7 @@ def _parse_field(part: Form, name: str) -> CommonField:
 def read_status_table(raw: bytes, name: str) -> StatusTable:
     """Parse a table of status labels. Raises ScenarioError with all its problems."""
     problems: list[Problem] = []
-    file = form(read_tree(raw, name), "the table of status labels", _STATUS_KEYS, problems)
+    file = open_form(read_tree(raw, name), "the table of status labels", _STATUS_KEYS, problems)
     if file is None:
         raise ScenarioError(problems)
 
@@ -99,7 +99,7 @@ def read_status_table(raw: bytes, name: str) -> StatusTable:
     raw_states = {
         office: part.fact("raw_states", parse_whole_number, needed=False) for office, part in published.items()
     }
-    remarks = {office: part.fact("remark", free_text, needed=False) for office, part in published.items()}
+    remarks = {office: part.fact("remark", parse_free_text, needed=False) for office, part in published.items()}
     ipas = _parse_rows(file, "ipas")
     states = _parse_word_facts(file.part("states", tuple(_STATES)))
     if problems or complete is None:
@@ -150,17 +150,17 @@ def _parse_complete_offices(file: Form) -> Fact[tuple[OfficeId, ...]] | None:
     if part is None:
         return None
     value = part.values("value", _parse_office_code)
-    source = part.value("source", free_text)
-    as_of = part.value("as_of", calendar_date)
-    confidence = part.value("confidence", one_of(Confidence))
+    source = part.value("source", parse_free_text)
+    as_of = part.value("as_of", parse_date)
+    confidence = part.value("confidence", make_enum_parser(Confidence))
     if not value or source is None or as_of is None or confidence is None:
         return None
     return Fact(value, source, as_of, confidence)
 
 
 def _parse_label(part: Form, key: str) -> Label | None:
-    text = part.fact("text", free_text)
-    meaning = part.fact("meaning", free_text)
+    text = part.fact("text", parse_free_text)
+    meaning = part.fact("meaning", parse_free_text)
     state = part.fact("state", _parse_state, needed=False)
     if key in _STATES:
         part.problems.append(Problem("E202", part.spot, f"a label cannot be called '{key}' like a state", "rename it"))
@@ -171,17 +171,17 @@ def _parse_rows(file: Form, key: str) -> Rows:
     return _parse_word_facts(_open_free_group(file, key))
 
 
-def _parse_word_facts(group: Form | None) -> Mapping[str, Fact[Word]]:
+def _parse_word_facts(group: Form | None) -> Mapping[str, Fact[StatusWord]]:
     if group is None:
         return {}
-    facts = {key: group.fact(key, one_of(Word)) for key in _list_keys(group)}
+    facts = {key: group.fact(key, make_enum_parser(StatusWord)) for key in _list_keys(group)}
     return {key: fact for key, fact in facts.items() if fact is not None}
 
 
 def _parse_text_facts(group: Form | None) -> Mapping[str, Fact[str]]:
     if group is None:
         return {}
-    facts = {key: group.fact(key, free_text) for key in _list_keys(group)}
+    facts = {key: group.fact(key, parse_free_text) for key in _list_keys(group)}
     return {key: fact for key, fact in facts.items() if fact is not None}
 
 

@@ -18,7 +18,7 @@ class ErrorPage(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 @cache
-def error_pages() -> Mapping[str, ErrorPage]:
+def load_error_pages() -> Mapping[str, ErrorPage]:
     """Load all pages, by code."""
     source = files("ipchain.scenario.describing").joinpath("error_pages.toml").read_bytes()
     return msgspec.toml.decode(source, type=dict[str, ErrorPage])

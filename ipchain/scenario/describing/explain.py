@@ -16,26 +16,33 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.problems import truncate
-from ipchain.scenario.checking.left_out import left_out
-from ipchain.scenario.checking.times import earliest_moments
-from ipchain.scenario.completing.guarantees import built_in_guarantees
-from ipchain.scenario.describing.error_pages import error_pages
+from ipchain.scenario.checking.left_out import describe_omissions
+from ipchain.scenario.checking.step_dates import find_earliest_step_times
+from ipchain.scenario.completing.guarantees import list_built_in_guarantees
+from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.describing.fit_forecast import describe_fits
 from ipchain.scenario.describing.lexicon import Entry as WordEntry
-from ipchain.scenario.describing.lexicon import alarms, lexicon, reasons
+from ipchain.scenario.describing.lexicon import build_lexicon, collect_reason_texts, load_alarm_entries
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, is_governed
-from ipchain.scenario.loader import load_cells, text_of
+from ipchain.scenario.loader import load_cells, to_scenario_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of, link_guarantees, validators_in_words
-from ipchain.scenario.reading.figures import clock_text, decimal_text, format_duration, joined, number_word
-from ipchain.scenario.sections.comparison import CellCoordinates, describe_comparison
-from ipchain.scenario.sections.costs import clients_text, costs_text
+from ipchain.scenario.parts import describe_validators, list_link_guarantees, split_by_ledger
+from ipchain.scenario.reading.figures import (
+    format_clock_time,
+    format_decimal,
+    format_duration,
+    join_with_and,
+    spell_count,
+)
+from ipchain.scenario.sections.cells import CellCoordinates
+from ipchain.scenario.sections.comparison import describe_comparison
+from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.steps import Load, Step
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
-from ipchain.sentences.glossary import Sense, glossary, meanings
+from ipchain.sentences.glossary import Sense, find_meanings, load_glossary
 from ipchain.sentences.sentence import Count
 from ipchain.suggestions import did_you_mean
 
@@ -59,7 +66,7 @@ def describe_votes(scenario: Scenario) -> tuple[str, ...]:
         relevant_choices = tuple(choice for choice in cell.choice if choice[0] in _KEYS_AFFECTING_VOTES)
         representatives.setdefault(relevant_choices, cell.choice)
     # The size was checked when the file was loaded.
-    cell_scenarios = load_cells(text_of(scenario, allow_large=True), representatives.values())
+    cell_scenarios = load_cells(to_scenario_text(scenario, allow_large=True), representatives.values())
 
     lines: list[str] = []
     for choices, cell_scenario in zip(representatives, cell_scenarios, strict=True):
@@ -74,7 +81,7 @@ def describe_votes(scenario: Scenario) -> tuple[str, ...]:
 def _describe_votes_in_cell(scenario: Scenario) -> tuple[str, ...]:
     if scenario.ledgers:
         sentences = []
-        for part in ledgers_of(scenario):
+        for part in split_by_ledger(scenario):
             sentences += [f"{part.ledger}: {sentence}" for sentence in _describe_votes_in_cell(part)]
         return (*sentences, *describe_fits(scenario))
     if is_governed(scenario):
@@ -84,7 +91,7 @@ def _describe_votes_in_cell(scenario: Scenario) -> tuple[str, ...]:
 
 def explain(topic: str) -> str:
     """Explain an error code or a word. Raises UsageError, with the nearest word, for anything else."""
-    if topic.strip().upper() in error_pages():
+    if topic.strip().upper() in load_error_pages():
         return explain_code(topic)
     return explain_word(topic)
 
@@ -97,7 +104,7 @@ def explain_scenario(scenario: Scenario) -> str:
         "\n".join(_describe_events(scenario)),
         "\n".join(describe_votes(scenario)),
         "\n".join(_describe_checks(scenario)),
-        "\n".join(as_sentence(simplification).en for simplification in left_out(scenario)),
+        "\n".join(as_sentence(simplification).en for simplification in describe_omissions(scenario)),
     ]
     return "\n\n".join(paragraph for paragraph in paragraphs if paragraph) + "\n"
 
@@ -110,14 +117,14 @@ def _introduce_comparison(scenario: Scenario) -> Iterator[str]:
 
 def _describe_events(scenario: Scenario) -> Iterator[str]:
     yield from _describe_holdings(scenario)
-    yield from timeline(scenario)
+    yield from format_timeline(scenario)
     yield from _describe_background_activity(scenario)
     yield from _describe_run_settings(scenario)
 
 
-def timeline(scenario: Scenario) -> list[str]:
+def format_timeline(scenario: Scenario) -> list[str]:
     """List the steps and faults in chronological order, one line each."""
-    earliest_us = earliest_moments(scenario.steps)
+    earliest_us = find_earliest_step_times(scenario.steps)
     # Each row is (time, rank, index, line). At equal times, the rank puts timed faults first, then steps, and then
     # faults that wait for a step. A waiting step has the time of the step that it waits for, and so stays below it.
     rows: list[tuple[Micros, int, int, str]] = []
@@ -128,7 +135,7 @@ def timeline(scenario: Scenario) -> list[str]:
     for index, fault in enumerate(scenario.faults):
         if fault.from_us is not None:
             start_us = fault.from_us
-            start_text = f"{clock_text(start_us):>5}"
+            start_text = f"{format_clock_time(start_us):>5}"
             rank = 0
         else:
             start_us = earliest_us.get(fault.after or "", 0)
@@ -143,7 +150,7 @@ def timeline(scenario: Scenario) -> list[str]:
 
 def explain_code(code: str) -> str:
     """Explain an error or warning code, with a bad and a good example. Raises UsageError for an unknown code."""
-    pages = error_pages()
+    pages = load_error_pages()
     normalised_code = code.strip().upper()
     page = pages.get(normalised_code)
     if page is None:
@@ -158,15 +165,20 @@ def explain_code(code: str) -> str:
 def explain_word(word: str) -> str:
     """Explain a word as a keyword, an alarm, a reason for refusal and a glossary term. Raises UsageError if unknown."""
     keyword = word.strip()
-    entries = lexicon().get(keyword, ())
-    glossary_senses = meanings(word)
-    if alarm := alarms().get(keyword):
+    entries = build_lexicon().get(keyword, ())
+    glossary_senses = find_meanings(word)
+    if alarm := load_alarm_entries().get(keyword):
         entries = (*entries, alarm)
     explained_meanings = {entry.meaning for entry in entries}
-    refusals = [meaning for meaning in reasons().get(keyword, ()) if meaning not in explained_meanings]
+    refusals = [meaning for meaning in collect_reason_texts().get(keyword, ()) if meaning not in explained_meanings]
 
     if not entries and not glossary_senses and not refusals:
-        known_words = (*lexicon(), *reasons(), *alarms(), *(sense.term for sense in glossary()))
+        known_words = (
+            *build_lexicon(),
+            *collect_reason_texts(),
+            *load_alarm_entries(),
+            *(sense.term for sense in load_glossary()),
+        )
         note = did_you_mean(word, known_words) or "'ipchain list' shows what there is"
         raise UsageError(f"the format has no word '{truncate(word)}' and the glossary neither; {note}")
 
@@ -197,20 +209,21 @@ def _describe_participants(scenario: Scenario) -> Iterator[str]:
     count = len(scenario.offices)
     office_list = ", ".join(f"{office.name} ({office.code})" for office in scenario.offices)
     noun, verb = ("office", "takes") if count == 1 else ("offices", "take")
-    yield f"{number_word(count).capitalize()} {noun} {verb} part: {office_list}."
+    yield f"{spell_count(count).capitalize()} {noun} {verb} part: {office_list}."
     if not scenario.ledgers:
         yield _describe_consensus(scenario)
-        yield from map(str, validators_in_words(scenario))
+        yield from map(str, describe_validators(scenario))
         return
 
-    for part in ledgers_of(scenario):
-        keepers = joined([office.code for office in part.offices])
+    for part in split_by_ledger(scenario):
+        keepers = join_with_and([office.code for office in part.offices])
         yield f"The ledger '{part.ledger}' is kept by {keepers}. {_describe_consensus(part)}"
-        yield from map(str, validators_in_words(part))
+        yield from map(str, describe_validators(part))
     for link in scenario.links:
         signers = f"{link.signatures} members" if link.signatures else "a quorum"
         yield (
-            f"The link '{link.id}' joins {joined(list(link.between))}. A packet needs the signatures of {signers} of "
+            f"The link '{link.id}' joins {join_with_and(list(link.between))}. "
+            f"A packet needs the signatures of {signers} of "
             f"its ledger and expires after {format_duration(link.expires_us)}. Relayers: {link.relayers}."
         )
 
@@ -232,7 +245,7 @@ def _describe_consensus(scenario: Scenario) -> str:
             f"They agree by {model.name}: offices with {model.quorum(votes)} of {votes} votes must confirm each entry."
         )
 
-    quorum = f"{number_word(model.quorum(member_count))} of {number_word(member_count)}"
+    quorum = f"{spell_count(model.quorum(member_count))} of {spell_count(member_count)}"
     verb = "must confirm" if member_count > 1 else "confirms"
     tolerance = _describe_fault_tolerance(model.tolerated(member_count), is_byzantine=model.trust == "may lie")
     return f"They agree by {model.name}: {quorum} {verb} each entry. {tolerance}"
@@ -242,22 +255,22 @@ def _describe_fault_tolerance(tolerated: int, *, is_byzantine: bool) -> str:
     if not tolerated:
         return "No office may stop or lie." if is_byzantine else "No office may stop, and none may lie."
     noun = "office" if tolerated == 1 else "offices"
-    subject = f"{number_word(tolerated).capitalize()} {noun}"
+    subject = f"{spell_count(tolerated).capitalize()} {noun}"
     return f"{subject} may stop or lie." if is_byzantine else f"{subject} may stop; none may lie."
 
 
 def _format_step_start(scenario: Scenario, step: Step, index: int) -> str:
     """Format a step's time or the step that it waits for: `then` if that is the previous one."""
     if step.at_us is not None or step.after is None:
-        return f"{clock_text(step.at_us or 0):>5}"
+        return f"{format_clock_time(step.at_us or 0):>5}"
     previous_id = scenario.steps[index - 1].id if index else ""
     return f"{_WAITING_INDENT}then" if step.after == previous_id else f"{_WAITING_INDENT}after {step.after}"
 
 
 def _format_fault_end(fault: Fault, start_us: Micros) -> str:
     if fault.from_us is None:
-        return f"for {clock_text(fault.for_us)}"
-    return f"until {clock_text(start_us + fault.for_us)}"
+        return f"for {format_clock_time(fault.for_us)}"
+    return f"until {format_clock_time(start_us + fault.for_us)}"
 
 
 def _describe_holdings(scenario: Scenario) -> Iterator[str]:
@@ -267,14 +280,14 @@ def _describe_holdings(scenario: Scenario) -> Iterator[str]:
         elif holdings.after:
             start = f"After {holdings.after}"
         else:
-            start = f"At {clock_text(holdings.at_us or 0)}"
+            start = f"At {format_clock_time(holdings.at_us or 0)}"
 
         refusal_note = ""
         if holdings.refused:
             record_count = len(holdings.rights) + len(holdings.refused)
             refusal_note = f"; {len(holdings.refused):,} of {record_count:,} records cannot be read and are left out"
         rights = format_count(Count(len(holdings.rights)), "existing right")
-        files = joined(list(holdings.files or ("no file",)))
+        files = join_with_and(list(holdings.files or ("no file",)))
         yield f"{start} {holdings.office} enters {rights} from {files}{refusal_note}."
 
 
@@ -282,21 +295,22 @@ def _describe_run_settings(scenario: Scenario) -> Iterator[str]:
     if scenario.is_lone:
         yield f"Only {scenario.offices[0].code} runs, without replication; it takes the load of all offices."
     if scenario.clients is not None:
-        yield f"The clients of the load have this line: {clients_text(scenario.clients)}."
+        yield f"The clients of the load have this line: {format_client_link(scenario.clients)}."
     if scenario.costs is not None:
-        yield f"Work occupies an office's processor: {costs_text(scenario.costs)}."
+        yield f"Work occupies an office's processor: {format_costs_inline(scenario.costs)}."
     if sizes := scenario.signature_sizes:
         yield f"A signature has {sizes.signature:,} bytes, and that of a frame {sizes.frame_signature:,}."
     if scenario.skip_quiet:
         yield "A simulation skips the time in which only heartbeats are due, and counts their traffic."
     if witness := scenario.witness:
-        yield f"Every {format_duration(witness.every_us)}, a witness reads the ledger at {joined(list(witness.reads))}."
+        offices = join_with_and(list(witness.reads))
+        yield f"Every {format_duration(witness.every_us)}, a witness reads the ledger at {offices}."
 
 
 def _describe_background_activity(scenario: Scenario) -> Iterator[str]:
     if voting := scenario.voting:
         motions = voting.motions
-        period = f"From {clock_text(motions.from_us)} to {clock_text(motions.until_us)}"
+        period = f"From {format_clock_time(motions.from_us)} to {format_clock_time(motions.until_us)}"
         yield f"{period}, about {round(motions.count):,} motions are put to the voters."
     for load in scenario.load:
         yield from _describe_load(load, scenario)
@@ -305,14 +319,17 @@ def _describe_background_activity(scenario: Scenario) -> Iterator[str]:
 def _describe_load(load: Load, scenario: Scenario) -> Iterator[str]:
     offices = _describe_load_offices(load, scenario)
     if renewals := load.renewals:
-        filings = (
-            f"From {clock_text(load.from_us)}, {_format_rate(load)} arrive at {offices}, {renewals.count:,} in all."
-        )
-        yield f"{filings} From {clock_text(renewals.from_us)}, each is renewed at the same pace."
+        start = format_clock_time(load.from_us)
+        filings = f"From {start}, {_format_rate(load)} arrive at {offices}, {renewals.count:,} in all."
+        yield f"{filings} From {format_clock_time(renewals.from_us)}, each is renewed at the same pace."
         return
 
     covers_whole_run = load.from_us == 0 and load.until_us >= scenario.duration_us
-    period = "All the while" if covers_whole_run else f"From {clock_text(load.from_us)} to {clock_text(load.until_us)}"
+    period = (
+        "All the while"
+        if covers_whole_run
+        else f"From {format_clock_time(load.from_us)} to {format_clock_time(load.until_us)}"
+    )
     yield f"{period} about {_format_rate(load)} arrive at {offices}."
     if load.mix:
         mix = ", ".join(f"{verb} {weight}" for verb, weight in load.mix)
@@ -320,18 +337,18 @@ def _describe_load(load: Load, scenario: Scenario) -> Iterator[str]:
     for change in load.changes:
         preposition = "By" if change.ramp else "From"
         new_rate = _format_rate(replace(load, rate=change.rate))
-        yield f"{preposition} {clock_text(change.at_us)} they are about {new_rate}."
+        yield f"{preposition} {format_clock_time(change.at_us)} they are about {new_rate}."
     if load.clients:
         yield f"At most: each of {load.clients} clients at an office waits until its last request is final."
     if load.acts:
-        end = clock_text(load.from_us + load.replay_us)
+        end = format_clock_time(load.from_us + load.replay_us)
         yield f"They are the {len(load.acts):,} acts of {load.replay}, and end at {end}."
 
 
 def _describe_load_offices(load: Load, scenario: Scenario) -> str:
     if set(load.at_offices) == {office.code for office in scenario.listed_offices}:
         return "all offices together" if load.shared else "each office"
-    offices = joined(list(load.at_offices))
+    offices = join_with_and(list(load.at_offices))
     if load.shared:
         return f"{offices} together"
     return offices if len(load.at_offices) == 1 else f"{offices} each"
@@ -348,7 +365,7 @@ def _format_rate(load: Load) -> str:
 
     for seconds, unit in ((60, "minute"), (3_600, "hour"), (86_400, "day")):
         if load.rate * seconds >= 1 or unit == "day":
-            return f"{decimal_text(Fraction(load.rate * seconds))} {noun} per {unit}"
+            return f"{format_decimal(Fraction(load.rate * seconds))} {noun} per {unit}"
     raise AssertionError(load.rate)
 
 
@@ -356,7 +373,7 @@ def _describe_checks(scenario: Scenario) -> Iterator[str]:
     count = len(scenario.expect)
     if count:
         subject = "thing is" if count == 1 else "things are"
-        yield f"{number_word(count).capitalize()} {subject} checked. {_describe_severities(scenario.expect)}:"
+        yield f"{spell_count(count).capitalize()} {subject} checked. {_describe_severities(scenario.expect)}:"
     else:
         yield "Nothing is checked beyond the built-in guarantees."
 
@@ -371,17 +388,17 @@ def _describe_built_in_guarantees(scenario: Scenario) -> str:
     if not scenario.built_in:
         return "Built-in guarantees are off."
 
-    per_ledger = {name for part in ledgers_of(scenario) for name in built_in_guarantees(part)}
+    per_ledger = {name for part in split_by_ledger(scenario) for name in list_built_in_guarantees(part)}
     listed_checks = {expectation.check for expectation in scenario.expect if _is_built_in(expectation)}
-    unlisted_count = len(per_ledger) + len(link_guarantees(scenario)) - len(listed_checks)
-    sentence = f"Also checked without being asked: {number_word(unlisted_count)} more built-in guarantees"
+    unlisted_count = len(per_ledger) + len(list_link_guarantees(scenario)) - len(listed_checks)
+    sentence = f"Also checked without being asked: {spell_count(unlisted_count)} more built-in guarantees"
 
     numbers = [str(number) for number, expectation in enumerate(scenario.expect, 1) if _is_built_in(expectation)]
     if not numbers:
         return sentence.replace(" more", "") + "."
     if len(numbers) == 1:
         return f"{sentence} (expectation {numbers[0]} above is built in too)."
-    return f"{sentence} (expectations {joined(numbers)} above are built in too)."
+    return f"{sentence} (expectations {join_with_and(numbers)} above are built in too)."
 
 
 def _is_built_in(expectation: Expectation) -> bool:
@@ -397,7 +414,7 @@ def _describe_severities(expectations: tuple[Expectation, ...]) -> str:
         return "All must hold" if must_count > 1 else "It must hold"
     if not must_count:
         return "All should hold" if should_count > 1 else "It should hold"
-    return f"{number_word(must_count).capitalize()} must hold, {number_word(should_count)} should"
+    return f"{spell_count(must_count).capitalize()} must hold, {spell_count(should_count)} should"
 
 
 def _punctuate(text: str) -> str:

@@ -12,11 +12,17 @@ from typing import Final
 from ipchain.governance.constitution import Constitution, DecisionKind
 from ipchain.governance.electorate import Rule
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.fit import Test, fit_of, offices_needed, quorum_asked, smallest_change
+from ipchain.governance.fit import (
+    FollowingTest,
+    compute_fit,
+    compute_required_quorum,
+    count_offices_needed,
+    find_remedies,
+)
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import decimal_text, joined, share_text
+from ipchain.scenario.reading.figures import format_decimal, format_exact_share, join_with_and
 
-MOST_COALITIONS_NAMED: Final = 1_000_000
+MAX_COALITIONS_NAMED: Final = 1_000_000
 
 _KIND: Final = "<kind>"
 """A placeholder for the kind of decision, so that kinds with the same description can be grouped."""
@@ -27,7 +33,7 @@ def describe_fits(scenario: Scenario) -> Iterator[str]:
     constitutions = {ledger.name: ledger.governance.constitution for ledger in scenario.ledgers}
     for link in scenario.links:
         for following in link.follows:
-            sender_name = link.peer_of(following.ledger)
+            sender_name = link.get_peer(following.ledger)
             receiver_name = following.ledger
             sender = constitutions[sender_name]
             receiver = constitutions[receiver_name]
@@ -38,40 +44,45 @@ def describe_fits(scenario: Scenario) -> Iterator[str]:
                 kinds_by_description.setdefault(description, []).append(kind)
 
             for (fit, *remedies), kinds in kinds_by_description.items():
-                yield f"{receiver_name} follows {sender_name} on {joined(kinds)} {fit}"
-                other_kinds = f"; the same for {joined(kinds[1:])}" if kinds[1:] else ""
+                yield f"{receiver_name} follows {sender_name} on {join_with_and(kinds)} {fit}"
+                other_kinds = f"; the same for {join_with_and(kinds[1:])}" if kinds[1:] else ""
                 for remedy in remedies:
                     suffix = other_kinds if _KIND in remedy else ""
                     yield f"  {remedy.replace(_KIND, kinds[0])}{suffix}"
 
 
-def fit_text(share: Fraction) -> str:
+def format_fit(share: Fraction) -> str:
     """Format a fit in per cent, rounded down so that only a full fit reads 100 %."""
-    return f"{decimal_text(Fraction(floor(share * 1000), 10))} %"
+    return f"{format_decimal(Fraction(floor(share * 1000), 10))} %"
 
 
 def _describe_fit(
-    sender_name: str, receiver_name: str, sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test
+    sender_name: str,
+    receiver_name: str,
+    sender: Constitution,
+    receiver: Constitution,
+    kind: DecisionKind,
+    test: FollowingTest,
 ) -> Iterator[str]:
     """Yield the fit for one kind of decision, and then any remedies and warnings."""
     member_count = len(sender.members)
     sender_rule = sender.rule_for(kind)
     receiver_rule = receiver.rule_for(kind)
-    condition = f"if {offices_needed(test, receiver_rule, member_count)} of its {member_count} offices say yes"
-    quorum = quorum_asked(receiver_rule, member_count) if test == "own-quota" else 0
+    condition = f"if {count_offices_needed(test, receiver_rule, member_count)} of its {member_count} offices say yes"
+    quorum = compute_required_quorum(receiver_rule, member_count) if test == "own-quota" else 0
     if quorum:
         condition += f" and {quorum} say yes or no"
 
     try:
-        fit = fit_of(sender, receiver, kind, test)
+        fit = compute_fit(sender, receiver, kind, test)
     except GameTooLarge:
         yield f"{condition}; the winning coalitions are too many to count."
     else:
-        counts = f"{fit.followed:,} of {fit.winning:,}" if fit.winning <= MOST_COALITIONS_NAMED else "that share of the"
-        yield f"{condition}: the fit is {fit_text(fit.share)}, {counts} winning coalitions."
+        counts = f"{fit.followed:,} of {fit.winning:,}" if fit.winning <= MAX_COALITIONS_NAMED else "that share of the"
+        yield f"{condition}: the fit is {format_fit(fit.share)}, {counts} winning coalitions."
 
     try:
-        remedies = smallest_change(sender, receiver, kind, test)
+        remedies = find_remedies(sender, receiver, kind, test)
     except GameTooLarge:
         return
     if remedies is not None:
@@ -91,4 +102,4 @@ def _describe_fit(
 def _format_motion(quota: Fraction, current_rule: Rule) -> str:
     """Format the motion that sets this quota. It must reset `more_than`, since a motion keeps what it does not name."""
     reset = ", more_than: no" if current_rule.more_than else ""
-    return f"decision: change-rules, rule: {_KIND}, becomes: {{quota: {share_text(quota)}{reset}}}"
+    return f"decision: change-rules, rule: {_KIND}, becomes: {{quota: {format_exact_share(quota)}{reset}}}"

@@ -23,7 +23,7 @@ from ipchain.scenario.reading.binding import (
     Shape,
     Variants,
 )
-from ipchain.scenario.reading.reader import NOT_VARIED, NOTE_PREFIX
+from ipchain.scenario.reading.reader import KEYS_WITHOUT_VARIANTS, NOTE_PREFIX
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP
 
@@ -39,13 +39,13 @@ _NAMED_KINDS: Final = frozenset(
 Schema = dict[str, object]
 
 
-def scenario_schema() -> Schema:
+def build_scenario_schema() -> Schema:
     """Build the schema of scenario files, ready for `json.dumps`."""
     description = "What several intellectual-property offices do with one register, and what must hold."
-    return file_schema(TOP, SCHEMA_ID, description)
+    return build_file_schema(TOP, SCHEMA_ID, description)
 
 
-def file_schema(top: Group, schema_id: str, description: str) -> Schema:
+def build_file_schema(top: Group, schema_id: str, description: str) -> Schema:
     """Build the schema of a file with these top-level keys."""
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -180,7 +180,9 @@ def _build_exclusions(groups: tuple[tuple[str, ...], ...]) -> list[Schema]:
 
 def _build_variants() -> Schema:
     """Build the schema of `variants`: each named variant of a key has the schema of that key."""
-    variable_keys = [name for field in TOP.fields if field.key not in NOT_VARIED for name in _list_key_names(field)]
+    variable_keys = [
+        name for field in TOP.fields if field.key not in KEYS_WITHOUT_VARIANTS for name in _list_key_names(field)
+    ]
     replacements = {
         key: {"type": "object", "additionalProperties": {"$ref": f"#/properties/{key}"}, "patternProperties": _NOTES}
         for key in variable_keys

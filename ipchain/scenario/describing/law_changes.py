@@ -5,15 +5,15 @@ from collections.abc import Iterator
 from datetime import date
 
 from ipchain.names import RightId
-from ipchain.rights.acts import kind_of
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.clauses import EDITION_2026
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.routes import USUAL_ROUTE
-from ipchain.scenario.data.law_editions import edition_of
+from ipchain.scenario.data.law_editions import get_edition
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import local_part
-from ipchain.scenario.sections.steps import ENTERS_NOTHING, Assign, Extend, Jump, License, Register, Step
+from ipchain.scenario.parts import extract_local_step
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Assign, Extend, Jump, License, Register, Step
 from ipchain.sentences.sentence import Section, Sentence
 
 say = Section("law-changes")
@@ -24,18 +24,18 @@ _CHANGE_BY_VERB = {"oppose": "oppose", "renew": "renew", "verify": "verify"}
 
 def describe_law_changes(scenario: Scenario) -> tuple[Sentence, ...]:
     """Describe each change with the steps it affects. Empty for a file that names its law or uses the new keys."""
-    step_ids_by_change = changed_steps(scenario)
+    step_ids_by_change = find_changed_steps(scenario)
     if not step_ids_by_change:
         return ()
 
-    sentences = [say("head", law=edition_of(scenario.law), before=EDITION_2026)]
+    sentences = [say("head", law=get_edition(scenario.law), before=EDITION_2026)]
     for change, step_ids in step_ids_by_change.items():
         quoted_ids = tuple(f'"{step_id}"' for step_id in step_ids)
         sentences.append(say("steps", steps=quoted_ids, change=say(change)))
     return tuple(sentences)
 
 
-def changed_steps(scenario: Scenario) -> dict[str, list[str]]:
+def find_changed_steps(scenario: Scenario) -> dict[str, list[str]]:
     """Map the key of each change to the ids of the steps that it affects, in the order of the file."""
     if not scenario.fits_older_law:
         return {}
@@ -78,7 +78,7 @@ class _ChangeFinder:
             yield _CHANGE_BY_VERB[step.verb]
         if isinstance(act, Register) and act.priority_of:
             yield "priority"
-        if isinstance(act, Extend) and (not self._scenario.ledgers or local_part(step, self._scenario)):
+        if isinstance(act, Extend) and (not self._scenario.ledgers or extract_local_step(step, self._scenario)):
             route = "route" if filing is None else USUAL_ROUTE.get(filing.kind)
             if route:
                 yield route
@@ -89,20 +89,20 @@ class _ChangeFinder:
 
         office = getattr(act, "at_office", "")
         may_be_basic_mark = filing is None or (filing.kind == Kind.TRADE_MARK and filing.at_office == office)
-        if kind_of(step.verb).can_end and right in self._extended_rights and may_be_basic_mark:
+        if get_act_kind(step.verb).can_end and right in self._extended_rights and may_be_basic_mark:
             yield "fate"
         if step.verb == "decide" and right in self._opposed_rights:
             yield "decide"
 
         may_be_co_owned = filing is None or right in self._co_owned_rights
         affects_licensee = step.verb == "surrender" and right in self._licensed_rights
-        if kind_of(step.verb).needs_consent and (may_be_co_owned or affects_licensee):
+        if get_act_kind(step.verb).needs_consent and (may_be_co_owned or affects_licensee):
             yield "consent"
         if isinstance(act, Assign) and has_identical_mark:
             yield "together"
         if isinstance(getattr(act, "signed", None), date):
             yield "rank"
-        if self._can_be_delayed and right and step.verb not in ENTERS_NOTHING:
+        if self._can_be_delayed and right and step.verb not in VERBS_WITHOUT_ENTRY:
             yield "receipt"
 
     def _has_identical_mark(self, filing: Register | None) -> bool:

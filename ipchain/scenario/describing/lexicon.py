@@ -11,7 +11,7 @@ from msgspec import Struct, toml
 
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.scenario.reading.binding import (
-    MOST_LISTED,
+    MAX_LISTED_WORDS,
     ByForm,
     Choice,
     Group,
@@ -26,9 +26,9 @@ from ipchain.scenario.reading.binding import (
 )
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.consensus import MODEL_WORDS
-from ipchain.scenario.sections.expectations import ANY_GUARANTEE, GUARANTEES
+from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS, GUARANTEES
 from ipchain.scenario.sections.top_level import TOP
-from ipchain.sentences.reasons import OF_REGISTERS, OF_REQUESTS, OF_VOTES, UNREAD
+from ipchain.sentences.reasons import REGISTER_REASONS, REQUEST_REASONS, UNREAD_TEXT_REASONS, VOTE_REASONS
 from ipchain.sentences.sentence import Section
 from ipchain.structs import replaceable
 
@@ -49,24 +49,24 @@ class Entry(Struct, frozen=True):
     parts: tuple[tuple[str, str], ...] = ()
 
 
-def written_as(shape: Shape) -> str:
+def describe_shape(shape: Shape) -> str:
     """Describe briefly how a value of this shape is written. Empty for a group, whose keys are listed instead."""
     match shape:
         case Scalar():
             return SCALARS[shape.kind].description
         case OneOf():
             words = (f"{word} (not available yet)" if word in shape.unavailable else word for word in shape.words)
-            return f"one of: {', '.join(words)}" if len(shape.words) <= MOST_LISTED else f"a {shape.noun}"
+            return f"one of: {', '.join(words)}" if len(shape.words) <= MAX_LISTED_WORDS else f"a {shape.noun}"
         case ListOf():
-            return f"a list of {written_as(shape.of)}" if written_as(shape.of) else "a list of groups"
+            return f"a list of {describe_shape(shape.of)}" if describe_shape(shape.of) else "a list of groups"
         case Pair():
-            return f"two values, the lower first, each {written_as(shape.of)}"
+            return f"two values, the lower first, each {describe_shape(shape.of)}"
         case ByForm():
-            forms = [written_as(form) for form in (shape.single, shape.items, shape.group) if form is not None]
+            forms = [describe_shape(form) for form in (shape.single, shape.items, shape.group) if form is not None]
             return "; or ".join(form or "a group of keys" for form in forms)
         case MappingOf():
-            value_description = written_as(shape.value) or "keys"
-            return f"{written_as(shape.key)}, each with {value_description}"
+            value_description = describe_shape(shape.value) or "keys"
+            return f"{describe_shape(shape.key)}, each with {value_description}"
         case Variants():
             return "a key of the scenario, then names with replacements"
         case Group() | Choice():
@@ -75,7 +75,7 @@ def written_as(shape: Shape) -> str:
             assert_never(shape)
 
 
-def is_later(field: Key) -> bool:
+def is_unavailable(field: Key) -> bool:
     """Return whether a key cannot be used yet, because its feature or all of the models that have it are missing."""
     return field.unavailable or (bool(field.models) and MODEL_WORDS.unavailable.issuperset(field.models))
 
@@ -93,7 +93,7 @@ def _collect_entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
             for field in shape.common:
                 yield from _collect_key_entries(field, f"key of {_add_article(shape.name)}")
         case OneOf():
-            if len(shape.words) > MOST_LISTED:
+            if len(shape.words) > MAX_LISTED_WORDS:
                 heading = f"What {_add_article(shape.noun)} can be"
                 yield shape.noun, Entry("one of these words", heading, parts=tuple(shape.words.items()))
             for word, meaning in shape.words.items():
@@ -116,10 +116,13 @@ def _collect_entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
 def _collect_key_entries(field: Key, place: str) -> Iterator[tuple[str, Entry]]:
     parts = []
     for subkey in _list_subkeys(field.shape):
-        suffix = " (not available yet)" if is_later(subkey) else ""
+        suffix = " (not available yet)" if is_unavailable(subkey) else ""
         parts.append((subkey.key, f"{subkey.meaning}{suffix}"))
 
-    yield field.key, Entry(place, field.meaning, written_as(field.shape), field.default, is_later(field), tuple(parts))
+    yield (
+        field.key,
+        Entry(place, field.meaning, describe_shape(field.shape), field.default, is_unavailable(field), tuple(parts)),
+    )
     yield from _collect_entries(field.shape, f"key of '{field.key}'")
 
 
@@ -144,7 +147,7 @@ def _add_article(noun: str) -> str:
 
 
 @cache
-def lexicon() -> Mapping[str, tuple[Entry, ...]]:
+def build_lexicon() -> Mapping[str, tuple[Entry, ...]]:
     """Map each word, in alphabetical order, to its uses. Places where it has the same meaning share one entry."""
     uses_by_word: dict[str, dict[Entry, list[str]]] = {}
     for word, entry in (*_collect_entries(TOP, "key at the top of a scenario"), *_collect_guarantee_entries()):
@@ -162,7 +165,7 @@ def lexicon() -> Mapping[str, tuple[Entry, ...]]:
 
 def _collect_guarantee_entries() -> Iterator[tuple[str, Entry]]:
     for word in GUARANTEES:
-        meaning = ANY_GUARANTEE[word]
+        meaning = GUARANTEE_DESCRIPTIONS[word]
         yield word, Entry("guarantee", meaning)
 
 
@@ -178,7 +181,7 @@ def _join_places(places: list[str]) -> str:
 
 
 @cache
-def alarms() -> Mapping[str, Entry]:
+def load_alarm_entries() -> Mapping[str, Entry]:
     """Load the names that an alarm can report: checks of a search, audit rules, and refusals of invalid messages."""
     source = files(__package__).joinpath("alarms.toml").read_bytes()
     tables = toml.decode(source, type=dict[str, dict[str, str]])
@@ -198,10 +201,10 @@ def alarms() -> Mapping[str, Entry]:
     return entries
 
 
-def reasons() -> Mapping[str, tuple[str, ...]]:
+def collect_reason_texts() -> Mapping[str, tuple[str, ...]]:
     """Map each reason code to its texts. A code can have one meaning for a register and another for a vote or text."""
     texts_by_code: dict[str, tuple[str, ...]] = {}
-    for table in (OF_REGISTERS, OF_VOTES, UNREAD, OF_REQUESTS):
+    for table in (REGISTER_REASONS, VOTE_REASONS, UNREAD_TEXT_REASONS, REQUEST_REASONS):
         for code, sentence in table.items():
             texts = texts_by_code.get(code, ())
             if sentence not in texts:

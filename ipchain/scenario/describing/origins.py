@@ -4,11 +4,11 @@ from functools import lru_cache
 
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import TRIAL
-from ipchain.scenario.reading.corrections import corrected
+from ipchain.scenario.reading.corrections import apply_corrections
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.scenario.reading.repair import repaired_tree
+from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.writing import Line
+from ipchain.scenario.yaml.writing import YamlLine
 
 
 class ValueOrigins:
@@ -25,7 +25,7 @@ class ValueOrigins:
         file_seed = seed_node.text if isinstance(seed_node, ScalarNode) else "1"
         self._is_seed_replaced = str(scenario.seed) != file_seed
 
-    def find_remark(self, line: Line) -> str:
+    def find_remark(self, line: YamlLine) -> str:
         """Return the comment for a line: its own remark, else the origin of its value. Empty if it has neither."""
         if line.remark:
             return line.remark
@@ -62,8 +62,8 @@ class ValueOrigins:
 @lru_cache(maxsize=1)
 def _parse_source(source: bytes, path: str) -> Node | None:
     """Parse and correct a scenario's text. It is cached, because all cells of a comparison need the same tree."""
-    tree = repaired_tree(source, path, allow_large=True).tree
-    return None if tree is None else corrected(tree, ProblemReport())
+    tree = parse_with_repairs(source, path, allow_large=True).tree
+    return None if tree is None else apply_corrections(tree, ProblemReport())
 
 
 def _find_line_number(node: Node | None, path: list[str]) -> int | None:

@@ -6,11 +6,11 @@ from pathlib import Path
 from typing import Final, assert_never
 
 from ipchain.names import DAY
-from ipchain.scenario.checking.limits import LONGEST_RUN_US, MOST_FAULTS, MOST_REQUESTS, MOST_STEPS
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, MOST_OFFICES, real_codes
-from ipchain.scenario.describing.lexicon import is_later
+from ipchain.scenario.checking.limits import LONGEST_RUN_US, MAX_FAULTS, MAX_REQUESTS, MAX_STEPS
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, MAX_OFFICES, list_real_offices
+from ipchain.scenario.describing.lexicon import is_unavailable
 from ipchain.scenario.reading.binding import (
-    MOST_LISTED,
+    MAX_LISTED_WORDS,
     ByForm,
     Choice,
     Group,
@@ -24,13 +24,13 @@ from ipchain.scenario.reading.binding import (
     Variants,
 )
 from ipchain.scenario.reading.scalars import SCALARS
-from ipchain.scenario.sections.comparison import MOST_CELLS, MOST_COMBINATIONS, MOST_RUNS, MOST_SEEDS
-from ipchain.scenario.sections.expectations import NEVER
-from ipchain.scenario.sections.governance import DECISIONS
-from ipchain.scenario.sections.metric_words import ANY_METRIC, STATS
+from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS, MAX_COMPARISON_RUNS, MAX_SEEDS
+from ipchain.scenario.sections.governance import DECISION_WORDS
+from ipchain.scenario.sections.guarantee_words import GUARANTEE_BY_BREACH
+from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS
 from ipchain.scenario.sections.top_level import TOP
-from ipchain.scenario.yaml.guard import LARGE_SCENARIO, MOST_DEPTH, SCENARIO
-from ipchain.scenario.yaml.values import LONGEST, LONGEST_NAME, LONGEST_TEXT
+from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS, MAX_NESTING_DEPTH, SCENARIO_LIMITS
+from ipchain.scenario.yaml.values import MAX_DURATION_US, MAX_NAME_LENGTH, MAX_TEXT_LENGTH
 
 _INTRODUCTION: Final = """\
 # Scenario format
@@ -132,19 +132,19 @@ def _format_table(keys: tuple[Key, ...], common_rows: Collection[tuple[str, str]
     table_keys = [key for key in keys if key not in (*common_keys, *inherited_keys)]
 
     if common_keys:
-        yield f"[Common](#common-keys): {', '.join(map(_name, common_keys))}"
+        yield f"[Common](#common-keys): {', '.join(map(_format_name, common_keys))}"
         yield ""
     if inherited_keys:
-        yield f"Keys that override those of the enclosing group: {', '.join(map(_name, inherited_keys))}"
+        yield f"Keys that override those of the enclosing group: {', '.join(map(_format_name, inherited_keys))}"
         yield ""
     if table_keys:
         yield from _TABLE_HEADER
         for key in table_keys:
-            yield _name(key) + _format_row(key)
+            yield _format_name(key) + _format_row(key)
         yield ""
 
 
-def _name(key: Key) -> str:
+def _format_name(key: Key) -> str:
     return f"**`{key.key}`**" if key.required else f"`{key.key}`"
 
 
@@ -152,16 +152,17 @@ def _format_row(key: Key) -> str:
     """Format the rest of a key's row, after its name."""
     default = f" = {key.default}" if key.default else ""
     models = f"{', '.join(key.models)}: " if key.models else ""
-    return f"{_UNAVAILABLE_MARK if is_later(key) else ''} | {_format_type(key.shape)}{default} | {models}{key.meaning}"
+    mark = _UNAVAILABLE_MARK if is_unavailable(key) else ""
+    return f"{mark} | {_format_type(key.shape)}{default} | {models}{key.meaning}"
 
 
 def _format_type(shape: Shape) -> str:
     match shape:
         case Scalar():
             return shape.kind
-        case OneOf() if shape.words == DECISIONS.words:
+        case OneOf() if shape.words == DECISION_WORDS.words:
             return "decision" + "".join(f" (`{word}`{_UNAVAILABLE_MARK})" for word in shape.unavailable)
-        case OneOf() if len(shape.words) > MOST_LISTED:
+        case OneOf() if len(shape.words) > MAX_LISTED_WORDS:
             return f"see `ipchain explain '{shape.noun}'`"
         case OneOf():
             return ", ".join(
@@ -187,9 +188,9 @@ def _format_type(shape: Shape) -> str:
 
 def _format_guarantees_and_metrics() -> Iterator[str]:
     yield from (_GUARANTEES, "`never` | is the same as `always`", "---|---")
-    yield from (f"`{event}` | `{guarantee}`" for event, guarantee in NEVER.items())
+    yield from (f"`{event}` | `{guarantee}`" for event, guarantee in GUARANTEE_BY_BREACH.items())
     yield from ("", "## Metrics", "", "Metric | Unit, statistic, narrowed by | Meaning", "---|---|---")
-    for name, metric in ANY_METRIC.items():
+    for name, metric in ALL_METRICS.items():
         filters = []
         if metric.by_verb:
             filters.append("`of`")
@@ -206,7 +207,7 @@ def _format_types() -> Iterator[str]:
         names_by_description.setdefault(kind.description, []).append(name)
     yield from ("## Types", "", "Type | Write", "---|---")
     yield from (f"{', '.join(names)} | {description}" for description, names in names_by_description.items())
-    yield f"decision | {', '.join(f'`{word}`' for word in DECISIONS.words)}"
+    yield f"decision | {', '.join(f'`{word}`' for word in DECISION_WORDS.words)}"
 
 
 def _format_limits() -> Iterator[str]:
@@ -215,16 +216,17 @@ def _format_limits() -> Iterator[str]:
 
 Of | At most | With `--allow-large`
 ---|---|---
-offices | {MOST_OFFICES} | {len(ALL_INVENTED_CODES)}
-steps | {MOST_STEPS:,} | any
-faults, written or drawn | {MOST_FAULTS:,} | any
-requests of `load` | {MOST_REQUESTS:,} | any
-simulated days | {LONGEST_RUN_US // DAY} | {LONGEST // DAY:,}
-cells of a comparison | {MOST_CELLS} | {MOST_COMBINATIONS:,}
-runs of a comparison | {MOST_RUNS:,} | {MOST_SEEDS:,} per cell
-file size | {SCENARIO.size_bytes >> 20} MiB | {LARGE_SCENARIO.size_bytes >> 20} MiB
-keys, values and brackets | {SCENARIO.events:,} | {LARGE_SCENARIO.events:,}
+offices | {MAX_OFFICES} | {len(ALL_INVENTED_CODES)}
+steps | {MAX_STEPS:,} | any
+faults, written or drawn | {MAX_FAULTS:,} | any
+requests of `load` | {MAX_REQUESTS:,} | any
+simulated days | {LONGEST_RUN_US // DAY} | {MAX_DURATION_US // DAY:,}
+cells of a comparison | {MAX_CELLS} | {MAX_COMBINATIONS:,}
+runs of a comparison | {MAX_COMPARISON_RUNS:,} | {MAX_SEEDS:,} per cell
+file size | {SCENARIO_LIMITS.size_bytes >> 20} MiB | {LARGE_SCENARIO_LIMITS.size_bytes >> 20} MiB
+keys, values and brackets | {SCENARIO_LIMITS.events:,} | {LARGE_SCENARIO_LIMITS.events:,}
 
-There are codes for {len(real_codes())} real and {len(ALL_INVENTED_CODES)} invented offices.
-A text has at most {LONGEST_TEXT:,} characters, a name {LONGEST_NAME}, and a file {MOST_DEPTH} levels of nesting.
+There are codes for {len(list_real_offices())} real and {len(ALL_INVENTED_CODES)} invented offices.
+A text has at most {MAX_TEXT_LENGTH:,} characters, a name {MAX_NAME_LENGTH}, \
+and a file {MAX_NESTING_DEPTH} levels of nesting.
 """

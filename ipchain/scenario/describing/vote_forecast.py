@@ -29,21 +29,26 @@ from ipchain.governance.constitution import (
     RotatingChair,
     TwoChamber,
     Weighted,
-    electorate_of,
-    electorates_over_turns,
+    build_electorate,
+    list_electorates_by_turn,
 )
 from ipchain.governance.council import Council
 from ipchain.governance.electorate import Chamber, Electorate, Weights
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.game import blocking_game, game_of
+from ipchain.governance.game import build_blocking_game, build_voting_game
 from ipchain.governance.motions import Ballot, Motion
 from ipchain.governance.plugin_rule import PluginRule
-from ipchain.governance.power import fewest_to_decide, lightest_winning, mean_shapley_shubik, power_over_turns
+from ipchain.governance.power import (
+    compute_power_over_turns,
+    fewest_to_decide,
+    find_lightest_winning_size,
+    mean_shapley_shubik,
+)
 from ipchain.governance.tally import Count
 from ipchain.governance.voting_record import Poll
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import format_duration, joined, share_text
+from ipchain.scenario.reading.figures import format_duration, format_exact_share, join_with_and
 from ipchain.scenario.sections.expectations import Power
 from ipchain.scenario.sections.steps import Propose, Refound, Step, Vote
 from ipchain.sentences.amounts import format_count
@@ -66,13 +71,13 @@ class PowerFacts(Struct, frozen=True):
     fewest_if_all_vote: int = 0
 
 
-def power_facts(constitution: Constitution, kind: DecisionKind) -> PowerFacts:
+def compute_power_facts(constitution: Constitution, kind: DecisionKind) -> PowerFacts:
     """Compute the voting power for decisions of this kind. Raises GameTooLarge if an exact count is infeasible."""
-    powers = power_over_turns(constitution, kind)
+    powers = compute_power_over_turns(constitution, kind)
     shares = mean_shapley_shubik(powers)
     largest_share = max(share for _, share in shares)
-    electorates = electorates_over_turns(constitution, kind)
-    games = [blocking_game(electorate) for electorate in electorates]
+    electorates = list_electorates_by_turn(constitution, kind)
+    games = [build_blocking_game(electorate) for electorate in electorates]
     return PowerFacts(
         veto_players=tuple(sorted({office for game in games for office in game.veto_players})),
         fewest_to_block=min(game.fewest_to_block for game in games),
@@ -84,13 +89,15 @@ def power_facts(constitution: Constitution, kind: DecisionKind) -> PowerFacts:
     )
 
 
-def share_behind(constitution: Constitution, kind: DecisionKind, filings: Mapping[OfficeId, int]) -> Fraction:
+def compute_least_filing_share(
+    constitution: Constitution, kind: DecisionKind, filings: Mapping[OfficeId, int]
+) -> Fraction:
     """Compute the smallest share of all filings that any winning coalition represents. Raises GameTooLarge."""
-    games = map(game_of, electorates_over_turns(constitution, kind))
-    return Fraction(min(lightest_winning(game, filings) for game in games), sum(filings.values()) or 1)
+    games = map(build_voting_game, list_electorates_by_turn(constitution, kind))
+    return Fraction(min(find_lightest_winning_size(game, filings) for game in games), sum(filings.values()) or 1)
 
 
-def kinds_by_rule(constitution: Constitution) -> tuple[tuple[DecisionKind, ...], ...]:
+def group_kinds_by_rule(constitution: Constitution) -> tuple[tuple[DecisionKind, ...], ...]:
     """Group the kinds of decision that have the same voting rule, the largest group first."""
     groups: list[list[DecisionKind]] = []
     for kind in KINDS:
@@ -226,7 +233,7 @@ def is_governed(scenario: Scenario) -> bool:
 def describe_constitution(scenario: Scenario) -> tuple[str, ...]:
     """Describe how the offices vote, and who can block and decide, in one or two sentences for each rule."""
     constitution = scenario.governance.constitution
-    main_group, *other_groups = kinds_by_rule(constitution)
+    main_group, *other_groups = group_kinds_by_rule(constitution)
     sentences = [
         f"They decide {_describe_model(constitution.model)}: {_describe_rule(constitution, main_group[0])}.",
         f"{_capitalise(_describe_power(constitution, main_group[0]))}.",
@@ -234,7 +241,7 @@ def describe_constitution(scenario: Scenario) -> tuple[str, ...]:
     for kinds in other_groups:
         rule = _describe_rule(constitution, kinds[0])
         power = _describe_power(constitution, kinds[0])
-        sentences.append(f"For {joined(kinds)}: {rule}; {power}.")
+        sentences.append(f"For {join_with_and(kinds)}: {rule}; {power}.")
     return tuple(sentences)
 
 
@@ -251,7 +258,7 @@ def describe_ballots(scenario: Scenario) -> tuple[str, ...]:
         refused_offices.setdefault((refusal.step.id, refusal.reason), []).append(refusal.office)
     for (step_id, reason), offices in refused_offices.items():
         verb = "hands" if len(offices) == 1 else "hand"
-        sentences.append(f'"{step_id}": what {joined(offices)} {verb} in is refused: {reason}.')
+        sentences.append(f'"{step_id}": what {join_with_and(offices)} {verb} in is refused: {reason}.')
     return tuple(sentences)
 
 
@@ -275,7 +282,7 @@ def _describe_model(model: Model) -> str:
 
 def _describe_rule(constitution: Constitution, kind: DecisionKind) -> str:
     """Describe a rule: `75 of 100 votes are needed (QM 30, ...); a no of QX refuses; votes can be cast for 2 min`."""
-    electorate = electorate_of(constitution, kind)
+    electorate = build_electorate(constitution, kind)
     rule = electorate.rule
     chamber_quotas = []
     for chamber in electorate.chambers:
@@ -284,7 +291,7 @@ def _describe_rule(constitution: Constitution, kind: DecisionKind) -> str:
 
     has_chair = isinstance(constitution.model, RotatingChair)
     requirement = "the chair's yes is needed" if has_chair else " and ".join(chamber_quotas)
-    veto = f"; a no of {joined(rule.veto)} refuses" if rule.veto else ""
+    veto = f"; a no of {join_with_and(rule.veto)} refuses" if rule.veto else ""
     entitled_count = len(electorate.entitled)
     quorum = f"; {electorate.quorum} of {entitled_count} offices must take part" if electorate.quorum > 1 else ""
     return f"{requirement}{quorum}{veto}; votes can be cast for {format_duration(rule.period_us)}"
@@ -300,7 +307,7 @@ def _describe_quota(electorate: Electorate, chamber: Chamber) -> str:
 
     quota = rule.quota if chamber.quota is None else chamber.quota
     must_exceed = rule.more_than if chamber.quota is None else chamber.more_than
-    return f"{'more than ' if must_exceed else ''}{share_text(quota)} of the votes cast as yes or no are needed"
+    return f"{'more than ' if must_exceed else ''}{format_exact_share(quota)} of the votes cast as yes or no are needed"
 
 
 def _describe_weights(weights: Weights) -> str:
@@ -319,12 +326,12 @@ def _rank_by_votes(weight: tuple[str, int]) -> tuple[int, str]:
 def _describe_power(constitution: Constitution, kind: DecisionKind) -> str:
     """Describe who can block and decide: `QM can block alone; it takes 4 offices to decide`."""
     try:
-        facts = power_facts(constitution, kind)
+        facts = compute_power_facts(constitution, kind)
     except GameTooLarge:
         return "who can block is not counted: there are too many offices with too many votes"
 
     if facts.veto_players:
-        blockers = f"{joined(facts.veto_players)} can block alone"
+        blockers = f"{join_with_and(facts.veto_players)} can block alone"
     else:
         blockers = f"nobody can block alone, it takes {facts.fewest_to_block} offices"
     turns = ", in turn" if isinstance(constitution.model, RotatingChair) else ""
@@ -349,7 +356,7 @@ def _describe_outcome(poll: Poll) -> str:
         counts = [f"{format_count(len(poll.choices), 'office')} present, {poll.electorate.quorum} needed"]
 
     verb = "refuses" if len(tally.vetoed_by) == 1 else "refuse"
-    veto = f"; {joined(tally.vetoed_by)} {verb}" if tally.vetoed_by else ""
+    veto = f"; {join_with_and(tally.vetoed_by)} {verb}" if tally.vetoed_by else ""
     status = "still open at the end" if poll.status == "open" else poll.status
     return f"{'; '.join(counts)}{veto}: {status}"
 

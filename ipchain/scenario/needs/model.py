@@ -15,10 +15,10 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.constitution import Constitution
 from ipchain.names import DAY, Micros, OfficeId
 
-Keys = dict[str, Any]
+ScenarioKeys = dict[str, Any]
 """The keys of a scenario file, with every scalar as text."""
 
-Wanted = int | Fraction | tuple[OfficeId, ...]
+NeedValue = int | Fraction | tuple[OfficeId, ...]
 """The value of a need: a count, microseconds, bytes, a boolean, a share, or offices."""
 
 Part = Literal["", "rest", "region", "linked"]
@@ -27,10 +27,10 @@ Part = Literal["", "rest", "region", "linked"]
 Remedy = Literal["short", "quiet", "quick"]
 """A tuning for a candidate that fails: shorter timeouts, fewer idle messages, or a shorter block interval."""
 
-PREFERRED: Final = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
+MODELS_BY_PREFERENCE: Final = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 """The consensus models, the simplest first. This order is a judgement."""
 
-MOST_VALIDATORS: Final = 40
+MAX_VALIDATORS: Final = 40
 BANDWIDTH_BPS: Final = 100_000_000
 
 
@@ -97,7 +97,7 @@ class Trial(Struct, frozen=True):
         return "-".join(str(word) for word in words if word)
 
 
-class Habits(Struct, frozen=True):
+class VotingHabits(Struct, frozen=True):
     """How members are assumed to vote: the probabilities of a ballot and of a yes, the mean delay, and the period."""
 
     turnout: Fraction = Fraction(4, 5)
@@ -125,8 +125,8 @@ class Needs(Struct, frozen=True, kw_only=True):
     details: Mapping[OfficeId, Mapping[str, str]]
     kinds: Mapping[OfficeId, str]
     entry_bytes: int
-    wanted: Mapping[str, Wanted]
-    voters: Habits = Habits()
+    wanted: Mapping[str, NeedValue]
+    voters: VotingHabits = VotingHabits()
     validators: int = 0
     central: OfficeId | None = None
     bandwidth_bps: int = BANDWIDTH_BPS
@@ -142,7 +142,7 @@ class Needs(Struct, frozen=True, kw_only=True):
         value = self.wanted.get(need)
         return value if isinstance(value, tuple) else ()
 
-    def but(self, need: str, value: Wanted) -> "Needs":
+    def with_need(self, need: str, value: NeedValue) -> "Needs":
         """Return a copy with another value for one need. The value 0 removes the need."""
         values = {**self.wanted, need: value}
         return replace(self, wanted={name: need_value for name, need_value in values.items() if need_value})
@@ -161,14 +161,14 @@ class Needs(Struct, frozen=True, kw_only=True):
             return ""
         return "region" if office in self.offices("cut_off") else "rest"
 
-    def ordering(self, part: Part = "") -> tuple[OfficeId, ...]:
+    def list_validators(self, part: Part = "") -> tuple[OfficeId, ...]:
         """List the validators of a ledger: its members with the most filings, the largest first."""
         largest_first = sorted(self.seated(part), key=lambda office: -self.filings[office])
         return tuple(largest_first[: self.validators or None])
 
     def largest(self, part: Part = "") -> OfficeId:
         """Find the member with the most filings."""
-        return self.ordering(part)[0]
+        return self.list_validators(part)[0]
 
     def leader(self, model: str, part: Part = "") -> OfficeId:
         """Find the first leader or, for the model `hub`, the office that keeps the central database."""
@@ -192,8 +192,10 @@ class Needs(Struct, frozen=True, kw_only=True):
         has_witness = "rewrite_noticed" in self.wanted
 
         candidates = [Candidate("hub")] if has_witness else []
-        candidates += (Candidate(model, is_linked, has_witness) for is_linked in link_options for model in PREFERRED)
+        candidates += (
+            Candidate(model, is_linked, has_witness) for is_linked in link_options for model in MODELS_BY_PREFERENCE
+        )
         return tuple(candidate for candidate in candidates if self._has_enough_validators(candidate))
 
     def _has_enough_validators(self, candidate: Candidate) -> bool:
-        return all(len(self.ordering(part)) >= MODELS[candidate.model].smallest for part in candidate.parts)
+        return all(len(self.list_validators(part)) >= MODELS[candidate.model].smallest for part in candidate.parts)

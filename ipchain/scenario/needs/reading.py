@@ -10,21 +10,21 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.errors import UsageError
-from ipchain.governance.constitution import Constitution, electorate_of
-from ipchain.governance.game import game_of, rival_groups
+from ipchain.governance.constitution import Constitution, build_electorate
+from ipchain.governance.game import build_voting_game, find_disjoint_winning_coalitions
 from ipchain.names import OfficeId
 from ipchain.problems import Position, Problem, ScenarioError, has_errors, in_order, truncate
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import (
-    MOST_OFFICES,
+    MAX_OFFICES,
     OfficeProfile,
     is_office_code,
     parse_offices,
-    unknown_office,
+    report_unknown_office,
 )
-from ipchain.scenario.describing.json_schema import Schema, file_schema
-from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, find, is_needs, no_neighbour
-from ipchain.scenario.needs.model import BANDWIDTH_BPS, MOST_VALIDATORS, Habits, Needs, Wanted
+from ipchain.scenario.describing.json_schema import Schema, build_file_schema
+from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, find_scenario, is_needs_file, refuse_referenced_file
+from ipchain.scenario.needs.model import BANDWIDTH_BPS, MAX_VALIDATORS, Needs, NeedValue, VotingHabits
 from ipchain.scenario.needs.table import NEEDS
 from ipchain.scenario.reading.binding import (
     ByForm,
@@ -35,13 +35,13 @@ from ipchain.scenario.reading.binding import (
     MappingOf,
     OneOf,
     Scalar,
-    build,
+    build_group_value,
     read_value,
 )
-from ipchain.scenario.reading.corrections import corrected
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, leaves
-from ipchain.scenario.reading.reader import read
-from ipchain.scenario.reading.repair import repaired_tree
+from ipchain.scenario.reading.corrections import apply_corrections
+from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.reading.reader import read_typed_values
+from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_WORDS, OPEN_FOR, parse_governance
 from ipchain.scenario.sections.top_level import OFFICE, TOP
 from ipchain.scenario.sections.voters import DELAY, SUPPORT, TURNOUT
@@ -49,10 +49,10 @@ from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
 from ipchain.suggestions import format_short_list
 
 SCHEMA_ID: Final = "ipchain.needs/1"
-MOST_FILINGS: Final = 100_000_000
+MAX_FILINGS: Final = 100_000_000
 """Per year, at all offices together."""
-MOST_ENTRY_BYTES: Final = 100_000
-ENTRY_BYTES: Final = 2_000
+MAX_ENTRY_BYTES: Final = 100_000
+DEFAULT_ENTRY_BYTES: Final = 2_000
 
 _COUNT: Final = Key("count", Scalar("whole"), "its filings in a year", required=True)
 _OFFICE_DETAILS: Final = tuple(key for key in OFFICE.fields if key.key in {"name", "near", "latitude", "longitude"})
@@ -68,7 +68,7 @@ _VOTERS: Final = Group(
         replace(DELAY, default="2 days"),
         replace(OPEN_FOR, default="14 days"),
     ),
-    value=Habits,
+    value=VotingHabits,
 )
 
 _MODELS: Final = OneOf("governance model", dict(islice(GOVERNANCE_WORDS.words.items(), 3)))
@@ -101,7 +101,7 @@ NEEDS_FILE: Final = Group(
         *(replace(key, required=False) for key in TOP.fields if key.key in {"ipchain", "title", "language", "seed"}),
         Key("filings", _OFFICES, "the members, each with its filings in a year", required=True),
         Key("joining", _OFFICES, "offices that join later, each with its filings in a year", default="none"),
-        Key("entry", Scalar("size"), "the size of a filing", default=f"{ENTRY_BYTES // 1000} KB"),
+        Key("entry", Scalar("size"), "the size of a filing", default=f"{DEFAULT_ENTRY_BYTES // 1000} KB"),
         _BANDWIDTH,
         _VALIDATORS,
         Key("central", Scalar("office"), "who would keep one central database", default="the largest"),
@@ -117,9 +117,9 @@ NEEDS_FILE: Final = Group(
 )
 
 
-def needs_schema() -> Schema:
+def build_needs_schema() -> Schema:
     """Build the JSON Schema of needs files."""
-    return file_schema(
+    return build_file_schema(
         NEEDS_FILE, SCHEMA_ID, "What a consortium of intellectual-property offices asks of its register."
     )
 
@@ -135,21 +135,21 @@ def load_needs(name_or_path: str | Path | ScenarioSource) -> Needs:
 def parse_needs(text: str | bytes, name: str) -> tuple[Needs | None, tuple[Problem, ...]]:
     """Load like `examine_needs`, from a text. Messages call it `<name>.needs.yaml`."""
     raw = text if isinstance(text, bytes) else text.encode("utf-8", "surrogatepass")
-    return examine_needs(ScenarioSource(name, name + NEEDS_SUFFIX, raw, no_neighbour))
+    return examine_needs(ScenarioSource(name, name + NEEDS_SUFFIX, raw, refuse_referenced_file))
 
 
 def examine_needs(name_or_path: str | Path | ScenarioSource) -> tuple[Needs | None, tuple[Problem, ...]]:
     """Load like `load_needs`, but return the problems, including advice. The needs are None if any is an error."""
-    source = name_or_path if isinstance(name_or_path, ScenarioSource) else find(name_or_path)
-    tree, problems, repairs, _ = repaired_tree(source.raw, source.path, allow_large=False)
-    if isinstance(tree, MapNode) and tree.get("offices") is not None and not is_needs(source):
+    source = name_or_path if isinstance(name_or_path, ScenarioSource) else find_scenario(name_or_path)
+    tree, problems, repairs, _ = parse_with_repairs(source.raw, source.path, allow_large=False)
+    if isinstance(tree, MapNode) and tree.get("offices") is not None and not is_needs_file(source):
         raise UsageError(f"'{source.path}' is a scenario, for 'ipchain run'; 'ipchain list needs' shows needs files")
 
     report = ProblemReport([*repairs, *problems])
     needs = None
     if tree is not None:
-        tree = corrected(_drop_empty_sections(tree), report, NEEDS_FILE)
-        top = read(tree, NEEDS_FILE, report)
+        tree = apply_corrections(_drop_empty_sections(tree), report, NEEDS_FILE)
+        top = read_typed_values(tree, NEEDS_FILE, report)
         if top is not None:
             needs = _build_needs(top, source, report)
 
@@ -180,7 +180,7 @@ def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemRepo
         report.add("E206", members.spot, "'filings' needs at least one office", "write 'filings: {EM: 160000}'")
     _check_members(top, members, report)
 
-    values: dict[str, Wanted] = {
+    values: dict[str, NeedValue] = {
         name: read_value(need.key, needs_section, Context(report)) for name, need in NEEDS.items()
     }
     values["joining"] = tuple(map(OfficeId, joining.fields))
@@ -198,8 +198,8 @@ def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemRepo
         filings={code: office.get("count", int) or 0 for code, office in offices.items()},
         details={code: _collect_details(office) for code, office in offices.items()},
         kinds={profile.code: _choose_filing_kind(profile).value for profile in profiles},
-        entry_bytes=ENTRY_BYTES if entry_bytes is None else entry_bytes,
-        voters=build(_VOTERS, top.block("voters") or ParsedMapping(top.spot), Context(report)),
+        entry_bytes=DEFAULT_ENTRY_BYTES if entry_bytes is None else entry_bytes,
+        voters=build_group_value(_VOTERS, top.block("voters") or ParsedMapping(top.spot), Context(report)),
         wanted={name: value for name, value in values.items() if value},
         validators=read_value(_VALIDATORS, top, Context(report)) or 0,
         central=OfficeId(central) if central else None,
@@ -234,7 +234,7 @@ def _check_members(top: ParsedMapping, members: ParsedMapping, report: ProblemRe
     references: list[tuple[str, Position]] = []
     for key in ("needs", "central", "rule"):
         if key in top.fields:
-            references += [(leaf.text, leaf.spot) for leaf in leaves(top.fields[key]) if leaf.kind == "office"]
+            references += [(leaf.text, leaf.spot) for leaf in iter_leaves(top.fields[key]) if leaf.kind == "office"]
     rule = top.block("rule")
     weights = rule.block("weights") if rule else None
     if weights:
@@ -246,7 +246,7 @@ def _check_members(top: ParsedMapping, members: ParsedMapping, report: ProblemRe
         if is_office_code(code):
             report.add("E401", position, f"{code} is no member", f"members: {format_short_list(members.key_positions)}")
         else:
-            unknown_office(code, position, report)
+            report_unknown_office(code, position, report)
 
 
 def _parse_voting_rule(
@@ -259,11 +259,11 @@ def _parse_voting_rule(
 
     as_scenario = ParsedMapping(top.spot, {"governance": rule.spot}, {"governance": rule})
     constitution = parse_governance(as_scenario, members, report).constitution
-    if rivals := rival_groups(game_of(electorate_of(constitution, "upgrade"))):
+    if rivals := find_disjoint_winning_coalitions(build_voting_game(build_electorate(constitution, "upgrade"))):
         message = (
             f"two groups can both reach this quota: {format_short_list(rivals[0])}; and {format_short_list(rivals[1])}"
         )
-        report.add("E611", rule.position_of("quota"), message, "write 'quota: 1/2, more_than: yes', or a higher quota")
+        report.add("E611", rule.locate_key("quota"), message, "write 'quota: 1/2, more_than: yes', or a higher quota")
     return constitution
 
 
@@ -303,18 +303,16 @@ def _check_size(needs: Needs, top: ParsedMapping, report: ProblemReport) -> None
     validator_count = needs.validators or len(needs.filings)
     if needs.validators > member_count:
         message = f"validators are members, and 'filings' has {member_count}"
-        report.add("E611", top.position_of("validators"), message, f"write at most {member_count}")
-    elif validator_count > MOST_VALIDATORS:
-        message = (
-            f"advice tries at most {MOST_VALIDATORS} offices that order the ledger, and here are {validator_count}"
-        )
-        position = top.position_of("validators" if needs.validators else "filings")
+        report.add("E611", top.locate_key("validators"), message, f"write at most {member_count}")
+    elif validator_count > MAX_VALIDATORS:
+        message = f"advice tries at most {MAX_VALIDATORS} offices that order the ledger, and here are {validator_count}"
+        position = top.locate_key("validators" if needs.validators else "filings")
         report.add("E604", position, message, "write 'validators: 13'; the other members still file and vote")
 
     limits: tuple[tuple[Position, int, int, str], ...] = (
-        (top.position_of("filings"), len(needs.filings), MOST_OFFICES, "offices"),
-        (top.position_of("filings"), sum(needs.filings.values()), MOST_FILINGS, "filings a year"),
-        (top.position_of("entry"), needs.entry_bytes, MOST_ENTRY_BYTES, "bytes in a filing"),
+        (top.locate_key("filings"), len(needs.filings), MAX_OFFICES, "offices"),
+        (top.locate_key("filings"), sum(needs.filings.values()), MAX_FILINGS, "filings a year"),
+        (top.locate_key("entry"), needs.entry_bytes, MAX_ENTRY_BYTES, "bytes in a filing"),
     )
     for position, count, maximum, noun in limits:
         if count > maximum:

@@ -21,12 +21,12 @@ from ipchain.governance.constitution import (
     TwoChamber,
     Weighted,
 )
-from ipchain.governance.electorate import Chamber, Rule, Weights, one_each, votes
-from ipchain.scenario.needs.model import Keys, Needs
-from ipchain.scenario.reading.figures import share_text
+from ipchain.governance.electorate import Chamber, Rule, Weights, assign_one_vote_each, votes
+from ipchain.scenario.needs.model import Needs, ScenarioKeys
+from ipchain.scenario.reading.figures import format_exact_share
 
-OWN: Final = "own-rule"
-LEAD: Final = "lead-office"
+OWN_RULE: Final = "own-rule"
+LEAD_OFFICE_RULE: Final = "lead-office"
 MAJORITY: Final = Fraction(1, 2)
 """As a quota: more than half."""
 
@@ -34,7 +34,7 @@ _TOTAL_VOTES: Final = 1000
 _RULE_NAME: Final = re.compile(r"(.+?)-(?:majority|(\d+)-of-(\d+))(-cast)?(?:-present-1-of-(\d))?")
 
 
-class Voting(Struct, frozen=True):
+class VotingRule(Struct, frozen=True):
     """A voting rule.
 
     `votes` says how votes are allotted: one each (`offices`), by `filings`, by their `square-root`, or `double`: in two
@@ -56,18 +56,24 @@ class Voting(Struct, frozen=True):
         return _SHORT_NAMES.get(self) or f"{self.votes}-{quota}{cast}{present}"
 
 
-_SHORT_NAMES: Final[Mapping[Voting, str]] = {
-    Voting("offices", Fraction(2, 3)): "two-thirds",
-    Voting("offices", Fraction(3, 4)): "three-quarters",
-    Voting("square-root", MAJORITY): "square-root",
-    Voting("double", MAJORITY): "double-majority",
-    Voting("offices", Fraction(1)): "unanimity",
+_SHORT_NAMES: Final[Mapping[VotingRule, str]] = {
+    VotingRule("offices", Fraction(2, 3)): "two-thirds",
+    VotingRule("offices", Fraction(3, 4)): "three-quarters",
+    VotingRule("square-root", MAJORITY): "square-root",
+    VotingRule("double", MAJORITY): "double-majority",
+    VotingRule("offices", Fraction(1)): "unanimity",
 }
-USUAL: Final = ("two-thirds", "three-quarters", "offices-2-of-3-cast-present-1-of-2", "square-root", "double-majority")
+USUAL_RULES: Final = (
+    "two-thirds",
+    "three-quarters",
+    "offices-2-of-3-cast-present-1-of-2",
+    "square-root",
+    "double-majority",
+)
 """These are tried before the families, in this order."""
 
 
-def spelled_out(name: str) -> Voting | None:
+def parse_rule_name(name: str) -> VotingRule | None:
     """Parse the name of a rule that states its quota. Return None for any other name, including the short names."""
     match = _RULE_NAME.fullmatch(name)
     if match is None or name in _SHORT_NAMES.values():
@@ -76,10 +82,10 @@ def spelled_out(name: str) -> Voting | None:
     weighting, numerator, denominator, cast, quorum_denominator = match.groups()
     quota = Fraction(int(numerator), int(denominator)) if denominator else MAJORITY
     quorum = Fraction(1, int(quorum_denominator)) if quorum_denominator else Fraction(0)
-    return Voting(weighting, quota, bool(cast), quorum)
+    return VotingRule(weighting, quota, bool(cast), quorum)
 
 
-def families(needs: Needs) -> Iterator[list[Voting]]:
+def generate_rule_families(needs: Needs) -> Iterator[list[VotingRule]]:
     """Yield the families of rules in order of preference, each sorted by quota.
 
     Quotas of all votes come before quotas of the votes cast, and equal votes before weighted ones. Quotas rise by
@@ -101,23 +107,23 @@ def families(needs: Needs) -> Iterator[list[Voting]]:
         for denominator in denominators:
             numerators = range(denominator // 2 + 1, denominator + 1)
             quotas.update(Fraction(numerator, denominator) for numerator in numerators)
-        yield [Voting(weighting, quota, is_of_cast, quorum) for quota in sorted(quotas)]
+        yield [VotingRule(weighting, quota, is_of_cast, quorum) for quota in sorted(quotas)]
 
 
-def constitution_of(needs: Needs, name: str) -> Constitution:
+def build_constitution(needs: Needs, name: str) -> Constitution:
     """Build the constitution in which the founding members vote by the rule of this name."""
-    if name == OWN and needs.rule:
+    if name == OWN_RULE and needs.rule:
         return needs.rule
-    if name == LEAD:
+    if name == LEAD_OFFICE_RULE:
         return Constitution(needs.members, LeadOffice(needs.largest()))
 
-    voting = spelled_out(name) or next(rule for rule, short_name in _SHORT_NAMES.items() if short_name == name)
+    voting = parse_rule_name(name) or next(rule for rule, short_name in _SHORT_NAMES.items() if short_name == name)
     model: Model
     if voting.votes == "offices":
         model = OneOfficeOneVote()
     elif voting.votes == "double":
         weights = _compute_weights(needs, voting.votes)
-        model = TwoChamber(Chamber("offices", one_each(needs.members)), Chamber("weights", weights))
+        model = TwoChamber(Chamber("offices", assign_one_vote_each(needs.members)), Chamber("weights", weights))
     else:
         model = Weighted(_compute_weights(needs, voting.votes))
 
@@ -135,26 +141,26 @@ def _compute_weights(needs: Needs, weighting: str) -> Weights:
     return votes({office: max(1, round(Fraction(_TOTAL_VOTES * size, total_size))) for office, size in sizes.items()})
 
 
-def governance_keys(needs: Needs, name: str) -> Keys:
+def build_governance_keys(needs: Needs, name: str) -> ScenarioKeys:
     """Build a scenario's `governance` section for the rule of this name. Keys without a value are left out."""
-    constitution = constitution_of(needs, name)
+    constitution = build_constitution(needs, name)
     model = constitution.model
     if isinstance(model, LeadOffice):
-        return {"model": LEAD, "lead": model.lead}
+        return {"model": LEAD_OFFICE_RULE, "lead": model.lead}
 
     weighted_body = model.second if isinstance(model, TwoChamber) else model
     weights = dict(weighted_body.weights) if isinstance(weighted_body, Chamber | Weighted) else {}
     rule = constitution.default
-    keys: Keys = {}
+    keys: ScenarioKeys = {}
     if weights:
         keys["model"] = MODEL_NAMES[type(model)]
         keys["weights"] = {office: str(weights[office]) for office in needs.members if office in weights}
-    keys["quota"] = share_text(rule.quota)
+    keys["quota"] = format_exact_share(rule.quota)
     if rule.more_than:
         keys["more_than"] = "yes"
     if rule.quota_of == "cast":
         keys["quota_of"] = "cast"
     if rule.present:
-        keys["present"] = share_text(rule.present)
+        keys["present"] = format_exact_share(rule.present)
     keys["veto"] = list(rule.veto)
     return {key: value for key, value in keys.items() if value}

@@ -15,16 +15,16 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.scenario.needs.model import Candidate, Needs, Remedy, Trial, Wanted
+from ipchain.scenario.needs.model import Candidate, Needs, NeedValue, Remedy, Trial
 from ipchain.scenario.reading.binding import ExclusiveMinimum, Key, ListOf, Scalar
-from ipchain.scenario.reading.figures import share_text
+from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.sentences.amounts import Amount, Unit, format_count
 from ipchain.sentences.sentence import Section, Sentence
 
 advice_sentence: Final = Section("advice")
 
-LIES: Final = ("equivocate", "twins", "censor", "silent")
-LEAST_ADOPTED: Final = Fraction(1, 10)
+BYZANTINE_BEHAVIOURS: Final = ("equivocate", "twins", "censor", "silent")
+MIN_ADOPTED_SHARE: Final = Fraction(1, 10)
 """The value of the need `adopted` in a file that does not state it."""
 
 Contradiction = tuple[str, str] | None
@@ -48,7 +48,7 @@ class Need(Struct, frozen=True, kw_only=True):
         """The need's key in a needs file."""
         return self.key.key
 
-    def is_within(self, value: Wanted, limit: Wanted | None) -> bool:
+    def is_within(self, value: NeedValue, limit: NeedValue | None) -> bool:
         """Return whether `limit` is at least as demanding as `value`."""
         if isinstance(value, tuple) or not isinstance(limit, int | Fraction):
             return value == limit
@@ -65,7 +65,7 @@ class Need(Struct, frozen=True, kw_only=True):
         return advice_sentence(f"need-{self.name}", value=Amount(Fraction(value).limit_denominator(), self.unit))
 
 
-class Tried(Need, frozen=True, kw_only=True):
+class NeedTrial(Need, frozen=True, kw_only=True):
     """A need that is tested by simulated trials.
 
     `is_promised` says whether theory guarantees it for a candidate. `allowed` names the need that limits the time to
@@ -78,24 +78,24 @@ class Tried(Need, frozen=True, kw_only=True):
     remedies: tuple[Remedy, ...] = ("short", "quick")
 
 
-class Noticed(Tried, frozen=True, kw_only=True):
+class WitnessNeed(NeedTrial, frozen=True, kw_only=True):
     """A need that a witness meets by checking the ledger at this interval. Its trials have no limit on waiting."""
 
 
-class Budget(Need, frozen=True, kw_only=True):
+class BudgetNeed(Need, frozen=True, kw_only=True):
     """A limit on the yearly cost of the smallest office. Its metric is its key followed by `_per_year`."""
 
     remedies: tuple[Remedy, ...] = ()
 
 
-class Counted(Need, frozen=True, kw_only=True):
+class PowerNeed(Need, frozen=True, kw_only=True):
     """A need on voting power, computed from the constitution. `bound` is its key in the check `power`."""
 
     unit: Unit
     bound: Literal["min_to_block", "min_share", "min_behind"]
 
 
-class Voted(Need, frozen=True, kw_only=True):
+class VotingNeed(Need, frozen=True, kw_only=True):
     """A need on the constitution that is tested by simulated votes. The metric `figure` must not exceed its value."""
 
     unit: Unit
@@ -109,7 +109,7 @@ class Voted(Need, frozen=True, kw_only=True):
 def _tolerates(needs: Needs, candidate: Candidate, crashed: int, byzantine: int = 0) -> bool:
     """Return whether each ledger keeps a quorum, and the Byzantine offices are within the model's bound."""
     model = MODELS[candidate.model]
-    sizes = (len(needs.ordering(part)) for part in candidate.parts)
+    sizes = (len(needs.list_validators(part)) for part in candidate.parts)
     return all(crashed + byzantine <= model.spare(size) and byzantine <= model.liars(size) for size in sizes)
 
 
@@ -124,7 +124,7 @@ def _survives_partition(needs: Needs, candidate: Candidate) -> bool:
         return candidate.is_linked  # on a single ledger, at most one side has a quorum
     if candidate.model == "hub":
         return needs.leader("hub") not in region
-    return _tolerates(needs, candidate, len(set(region) & set(needs.ordering())))
+    return _tolerates(needs, candidate, len(set(region) & set(needs.list_validators())))
 
 
 # ---- trials -------------------------------------------------------------------------------------
@@ -135,7 +135,7 @@ def _list_byzantine_trials(needs: Needs, candidate: Candidate) -> Iterable[Trial
     byzantine = needs.count("dishonest")
     return (
         Trial(candidate.model, part, "lie", down=crashed, liars=byzantine, lie=behaviour)
-        for behaviour in LIES
+        for behaviour in BYZANTINE_BEHAVIOURS
         for part in candidate.parts
     )
 
@@ -154,7 +154,7 @@ def _list_join_trials(_needs: Needs, candidate: Candidate) -> Iterable[Trial]:
 
 def _check_offices_remain(needs: Needs, faulty_count: int, office_count: int = 0) -> Contradiction:
     """Reject faults that affect all offices. By default the validators count, since crashes and attacks hit them."""
-    office_count = office_count or len(needs.ordering())
+    office_count = office_count or len(needs.list_validators())
     if faulty_count < office_count:
         return None
 
@@ -194,8 +194,8 @@ def _check_least_power(needs: Needs) -> Contradiction:
     equal_share = Fraction(1, len(needs.members))
     if not isinstance(share, Fraction) or share <= equal_share:
         return None
-    message = f"{len(needs.members)} offices cannot each have {share_text(share)} of the power"
-    return message, f"write at most '{share_text(equal_share)}'"
+    message = f"{len(needs.members)} offices cannot each have {format_exact_share(share)} of the power"
+    return message, f"write at most '{format_exact_share(equal_share)}'"
 
 
 def _check_has_filings(needs: Needs) -> Contradiction:
@@ -206,8 +206,11 @@ def _check_has_filings(needs: Needs) -> Contradiction:
 
 def _check_adopted_share(needs: Needs) -> Contradiction:
     share = needs.wanted["adopted"]
-    if isinstance(share, Fraction) and share < LEAST_ADOPTED:
-        return "advice recommends no rule that adopts so little", f"write at least '{share_text(LEAST_ADOPTED)}'"
+    if isinstance(share, Fraction) and share < MIN_ADOPTED_SHARE:
+        return (
+            "advice recommends no rule that adopts so little",
+            f"write at least '{format_exact_share(MIN_ADOPTED_SHARE)}'",
+        )
     return None
 
 
@@ -234,7 +237,7 @@ def _make_budget_key(key: str, meaning: str) -> Key:
 
 
 _ROWS: Final = (
-    Tried(
+    NeedTrial(
         key=_make_wait_key("wait", "the longest wait until a filing is final, at ten times the mean load"),
         unit="time",
         harder="less",
@@ -242,7 +245,7 @@ _ROWS: Final = (
         allowed="wait",
         remedies=("quick",),
     ),
-    Tried(
+    NeedTrial(
         key=Key("down", Scalar("whole"), "so many offices, whichever they are, may stop at once"),
         unit="count",
         contradiction=lambda needs: _check_offices_remain(needs, needs.count("down")),
@@ -251,7 +254,7 @@ _ROWS: Final = (
         ),
         is_promised=lambda needs, candidate: _tolerates(needs, candidate, needs.count("down")),
     ),
-    Tried(
+    NeedTrial(
         key=Key("dishonest", Scalar("whole"), "so many offices may lie, or be taken over"),
         unit="count",
         contradiction=lambda needs: _check_offices_remain(needs, needs.count("dishonest")),
@@ -266,7 +269,7 @@ _ROWS: Final = (
         sharpens="dishonest",
         contradiction=_check_combined_faults,
     ),
-    Tried(
+    NeedTrial(
         key=Key("cut_off", ListOf(Scalar("office"), least=0, unique=True), "the others go on without these offices"),
         unit="offices",
         contradiction=lambda needs: _check_offices_remain(needs, len(needs.offices("cut_off")), len(needs.members)),
@@ -279,7 +282,7 @@ _ROWS: Final = (
         sharpens="cut_off",
         contradiction=_check_has_region,
     ),
-    Tried(
+    NeedTrial(
         key=Key("joining", ListOf(Scalar("office")), "these offices can join"), unit="offices", trials=_list_join_trials
     ),
     Need(
@@ -288,7 +291,7 @@ _ROWS: Final = (
         harder="less",
         contradiction=_check_wait_in_trouble,
     ),
-    Noticed(
+    WitnessNeed(
         key=Key(
             "rewrite_noticed",
             Scalar("duration"),
@@ -304,50 +307,50 @@ _ROWS: Final = (
         allowed="rewrite_noticed",
         remedies=(),
     ),
-    Budget(
+    BudgetNeed(
         key=_make_budget_key("storage", "what the smallest office may store in a year"), unit="bytes", harder="less"
     ),
-    Budget(
+    BudgetNeed(
         key=_make_budget_key("traffic", "what the smallest office may send and receive in a year"),
         unit="bytes",
         harder="less",
         remedies=("quiet",),
     ),
-    Counted(
+    PowerNeed(
         key=Key("fewest_to_block", Scalar("whole"), "fewer offices cannot block a decision"),
         unit="count",
         contradiction=_check_fewest_to_block,
         bound="min_to_block",
     ),
-    Counted(
+    PowerNeed(
         key=Key("least_power", Scalar("share"), "no office has less of the power (Shapley-Shubik)"),
         unit="share",
         contradiction=_check_least_power,
         bound="min_share",
     ),
-    Counted(
+    PowerNeed(
         key=Key("filings_behind", Scalar("share"), "offices with less of all filings cannot decide"),
         unit="share",
         contradiction=_check_has_filings,
         bound="min_behind",
     ),
-    Voted(
+    VotingNeed(
         key=Key("adopted", Scalar("share"), "so many of the motions that most members want are adopted"),
         unit="share",
         harder="greater",
         contradiction=_check_adopted_share,
     ),
-    Voted(
+    VotingNeed(
         key=_make_max_share_key("lapsed", "no greater share of the motions lapses"),
         unit="share",
         figure="deadlock_rate.mean",
     ),
-    Voted(
+    VotingNeed(
         key=_make_wait_key("time_to_decide", "half of the motions have ended after this time"),
         unit="time",
         figure="decision_time.median",
     ),
-    Voted(
+    VotingNeed(
         key=_make_max_share_key("losing", "no office loses with a greater share of its ballots"),
         unit="share",
         figure="losing_share.max",

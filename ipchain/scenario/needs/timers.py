@@ -7,7 +7,7 @@ from ipchain.names import Micros
 from ipchain.scenario.needs.model import Remedy
 from ipchain.scenario.reading.figures import format_duration
 
-FACTOR: Final = 4
+REMEDY_FACTOR: Final = 4
 """The factor by which a remedy lengthens or shortens a timer."""
 
 _TIMEOUTS: Final = (
@@ -17,7 +17,7 @@ _TIMEOUTS: Final = (
 _IDLE_INTERVALS: Final = ("heartbeat", "status_interval")
 
 
-def default_timers(model: str) -> dict[str, Micros]:
+def collect_default_timers(model: str) -> dict[str, Micros]:
     """Collect the model's defaults for the timers that a remedy can change. Of a range, take the lower end."""
     settings = MODELS[model].settings()
     defaults_us = {}
@@ -27,30 +27,30 @@ def default_timers(model: str) -> dict[str, Micros]:
     return defaults_us
 
 
-def status_factor(office_count: int) -> int:
+def compute_status_factor(office_count: int) -> int:
     """Compute the factor of the status interval. It doubles above 16, 32 and 64 offices, as each sends to all."""
     return 1 << ((office_count - 1) // 16).bit_length()
 
 
-def timers(model: str, remedies: frozenset[Remedy], offices: int = 1) -> dict[str, str | list[str]]:
+def build_timer_keys(model: str, remedies: frozenset[Remedy], offices: int = 1) -> dict[str, str | list[str]]:
     """Build the timer keys of a scenario's `consensus`, for this number of offices."""
-    timers_us = default_timers(model)
+    timers_us = collect_default_timers(model)
     if "status_interval" in timers_us:
-        timers_us["status_interval"] *= status_factor(offices)
+        timers_us["status_interval"] *= compute_status_factor(offices)
     if "quick" in remedies:
-        timers_us["block_interval"] //= FACTOR
+        timers_us["block_interval"] //= REMEDY_FACTOR
 
     for key, duration_us in timers_us.items():
         if key in _IDLE_INTERVALS and "quiet" in remedies:
-            timers_us[key] = duration_us * FACTOR
+            timers_us[key] = duration_us * REMEDY_FACTOR
         elif key in _TIMEOUTS and "short" in remedies:
             # A timeout below two block intervals would depose correct leaders.
             floor_us = min(duration_us, 2 * timers_us["block_interval"])
-            timers_us[key] = max(duration_us // FACTOR, floor_us)
+            timers_us[key] = max(duration_us // REMEDY_FACTOR, floor_us)
 
     keys: dict[str, str | list[str]] = {key: format_duration(duration_us) for key, duration_us in timers_us.items()}
     if "heartbeat" in timers_us:
-        min_heartbeats = 2 if "short" in remedies else FACTOR
+        min_heartbeats = 2 if "short" in remedies else REMEDY_FACTOR
         min_timeout_us = max(timers_us["election_timeout"], min_heartbeats * timers_us["heartbeat"])
         keys["election_timeout"] = [format_duration(min_timeout_us), format_duration(2 * min_timeout_us)]
     return keys

@@ -17,20 +17,20 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, MINUTE, SECOND, YEAR, Micros, OfficeId
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.needs.model import MOST_VALIDATORS, Keys, Needs, Part, Trial
-from ipchain.scenario.needs.rules import governance_keys
-from ipchain.scenario.needs.timers import FACTOR, timers
+from ipchain.scenario.needs.model import MAX_VALIDATORS, Needs, Part, ScenarioKeys, Trial
+from ipchain.scenario.needs.rules import build_governance_keys
+from ipchain.scenario.needs.timers import REMEDY_FACTOR, build_timer_keys
 from ipchain.scenario.reading.binding import TRIAL
-from ipchain.scenario.reading.figures import format_duration, share_text
-from ipchain.scenario.sections.costs import MOST_REQUEST_BYTES
+from ipchain.scenario.reading.figures import format_duration, format_exact_share
+from ipchain.scenario.sections.costs import MAX_REQUEST_BYTES
 from ipchain.scenario.sections.witness import WITNESS_AGREES
-from ipchain.scenario.yaml.writing import yaml_text
+from ipchain.scenario.yaml.writing import format_yaml_document
 
 SAFETY: Final = ("same-ledger", "one-owner", "nothing-lost", "signed-by-its-office")
 IN_TIME: Final = "in-time"
 PROMISED: Final = "promised"
 STEADY: Final = "steady-leader"
-NEEDS_BESIDE: Final = "needs.yaml"
+NEEDS_FILE_NAME: Final = "needs.yaml"
 
 START_US: Final = 3 * SECOND
 """When faults and filings begin. The time before it is warm-up, which no metric counts."""
@@ -43,7 +43,7 @@ MOTIONS: Final = 200
 VOTE_US: Final = 20 * SECOND
 """The simulated voting period. The voters' delays are shortened in proportion."""
 
-PEAK: Final = 10
+PEAK_LOAD_FACTOR: Final = 10
 """The load of a trial without faults (`calm`), as a multiple of the mean load."""
 _BUSY_FILINGS: Final = 40
 _FEW_BUSY_FILINGS: Final = 8
@@ -61,7 +61,7 @@ _CPU_COSTS: Final = {
 """Measured by `ipchain calibrate` on one computer."""
 
 
-def patiences(needs: Needs, trial: Trial) -> tuple[Micros, ...]:
+def list_wait_limits(needs: Needs, trial: Trial) -> tuple[Micros, ...]:
     """List how long a trial waits for its last filing: briefly at first, and longer after each inconclusive run."""
     allowed_us = 0 if trial.kind == "calm" else needs.count("wait_in_trouble") or LONGEST_WAIT_US
     rounded_us = ceil(allowed_us / SECOND) * SECOND
@@ -69,40 +69,40 @@ def patiences(needs: Needs, trial: Trial) -> tuple[Micros, ...]:
     return (first_wait_us, *(wait_us for wait_us in _LONGER_WAITS_US if wait_us > first_wait_us))
 
 
-def filing_us(needs: Needs, trial: Trial) -> Micros:
+def compute_filing_period_us(needs: Needs, trial: Trial) -> Micros:
     """Compute for how long filings arrive.
 
     With Byzantine offices, which can hide among the filings, they outlast the allowed wait. Otherwise one rotation
     through the validators is enough.
     """
-    first_wait_us = patiences(needs, trial)[0]
-    rotation_us = max(_SHORTEST_WAIT_US, 2 * SECOND * len(needs.ordering(trial.part)))
+    first_wait_us = list_wait_limits(needs, trial)[0]
+    rotation_us = max(_SHORTEST_WAIT_US, 2 * SECOND * len(needs.list_validators(trial.part)))
     base_us = first_wait_us if trial.liars else min(rotation_us, first_wait_us)
     admissions_us = 6 * SECOND * len(needs.offices("joining")) if trial.kind == "join" else 0
     return base_us + admissions_us + 2 * SECOND
 
 
-def comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -> ScenarioText:
+def build_comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -> ScenarioText:
     """Build a comparison with one cell per trial. Each runs with the file's seed and those that `trials` gives it."""
     names = {trial: trial.name for trial in trials}
     extra_seeds = {names[trial]: f"{seeds[0]}-{seeds[-1]}" for trial, seeds in trials.items() if seeds}
-    compare: Keys = {"axes": {TRIAL: list(names.values())}, "seeds": str(needs.seed)}
+    compare: ScenarioKeys = {"axes": {TRIAL: list(names.values())}, "seeds": str(needs.seed)}
     if extra_seeds:
         compare["more_seeds"] = extra_seeds
     compare["metrics"] = ["time_to_final.max", "traffic_per_year"]
-    compare["needs"] = NEEDS_BESIDE
+    compare["needs"] = NEEDS_FILE_NAME
 
     keys = {
-        **head_of(needs, needs.title or needs.name),
-        "variants": {TRIAL: {name: keys_of(needs, trial) for trial, name in names.items()}},
+        **build_header_keys(needs, needs.title or needs.name),
+        "variants": {TRIAL: {name: build_trial_keys(needs, trial) for trial, name in names.items()}},
         "compare": compare,
         "measure": {"warm_up": format_duration(START_US), "bootstrap": "1000"},
     }
-    beside = ((NEEDS_BESIDE, needs.source),)
-    return ScenarioText(needs.name, needs.path, yaml_text(keys, depth=4).encode(), beside, allow_large=True)
+    beside = ((NEEDS_FILE_NAME, needs.source),)
+    return ScenarioText(needs.name, needs.path, format_yaml_document(keys, depth=4).encode(), beside, allow_large=True)
 
 
-def head_of(needs: Needs, title: str) -> Keys:
+def build_header_keys(needs: Needs, title: str) -> ScenarioKeys:
     """Build the top-level keys that all scenarios of a needs file share."""
     return {
         "ipchain": "1",
@@ -113,12 +113,12 @@ def head_of(needs: Needs, title: str) -> Keys:
     }
 
 
-def offices_of(needs: Needs, offices: Iterable[OfficeId]) -> Keys:
+def build_office_keys(needs: Needs, offices: Iterable[OfficeId]) -> ScenarioKeys:
     """Build a scenario's `offices` section."""
     return {office: dict(needs.details[office]) for office in offices}
 
 
-def keys_of(needs: Needs, trial: Trial) -> Keys:
+def build_trial_keys(needs: Needs, trial: Trial) -> ScenarioKeys:
     """Build the scenario keys that define the trial."""
     if trial.kind == "votes":
         return _build_voting_trial(needs, trial.model)
@@ -128,17 +128,17 @@ def keys_of(needs: Needs, trial: Trial) -> Keys:
     return {key: value for key, value in keys.items() if value}
 
 
-def _build_voting_trial(needs: Needs, rule_name: str) -> Keys:
+def _build_voting_trial(needs: Needs, rule_name: str) -> ScenarioKeys:
     """Build a series of motions under one voting rule, on a ledger whose latency is negligible."""
     voters = needs.voters
     until_us = START_US + MOTIONS * SECOND
     delay_us = voters.delay_us * VOTE_US // voters.open_for_us
     return {
         "duration": format_duration(until_us + VOTE_US + 10 * SECOND),
-        "offices": offices_of(needs, needs.members),
+        "offices": build_office_keys(needs, needs.members),
         "consensus": {"model": "hub", "block_interval": "50 ms"},
         "network": {"profile": "lan"},
-        "governance": governance_keys(needs, rule_name) | {"open_for": format_duration(VOTE_US)},
+        "governance": build_governance_keys(needs, rule_name) | {"open_for": format_duration(VOTE_US)},
         "motions": {
             "rate": "1 / s",
             "model": "evenly-spaced",
@@ -146,22 +146,22 @@ def _build_voting_trial(needs: Needs, rule_name: str) -> Keys:
             "until": format_duration(until_us),
         },
         "voters": {
-            "turnout": share_text(voters.turnout),
-            "support": share_text(voters.support),
+            "turnout": format_exact_share(voters.turnout),
+            "support": format_exact_share(voters.support),
             "delay": format_duration(delay_us),
         },
     }
 
 
-def _build_rewrite_trial(needs: Needs, trial: Trial) -> Keys:
+def _build_rewrite_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
     """Build a trial in which all offices, as stand-ins, roll back a filing together.
 
     A witness, if any, has checked the ledger in between. It checks more often here than it would in reality.
     """
-    keys = ledgers_of(needs, trial)
+    keys = build_ledger_keys(needs, trial)
     stand_ins = _replace_with_stand_ins(needs, keys)
     largest_office = needs.largest(trial.part)
-    keys |= first_filing(needs.kinds[largest_office], stand_ins[largest_office])
+    keys |= build_first_filing(needs.kinds[largest_office], stand_ins[largest_office])
     keys["faults"] = [{"at": "2 s", "until": "12 s", "disk": {"office": "all", "what": "rolled-back"}}]
     if trial.kind == "rewrite":
         return keys | {"duration": "15 s", "expect": [{"id": "nothing-lost", "always": "nothing-lost"}]}
@@ -172,7 +172,7 @@ def _build_rewrite_trial(needs: Needs, trial: Trial) -> Keys:
     }
 
 
-def first_filing(kind: str, office: str) -> Keys:
+def build_first_filing(kind: str, office: str) -> ScenarioKeys:
     """Build the step that files one right at the start, and its applicant."""
     act = {"right": "first", "kind": kind, "at_office": office, "owner": "applicant"}
     return {
@@ -181,7 +181,7 @@ def first_filing(kind: str, office: str) -> Keys:
     }
 
 
-def _replace_with_stand_ins(needs: Needs, keys: Keys) -> dict[OfficeId, OfficeId]:
+def _replace_with_stand_ins(needs: Needs, keys: ScenarioKeys) -> dict[OfficeId, OfficeId]:
     """Replace the offices in the keys of one ledger by invented ones in the same cities. Return each new code."""
     invented_codes = sorted(ALL_INVENTED_CODES[: len(keys["offices"])])
     stand_ins = dict(zip(keys["offices"], invented_codes, strict=True))
@@ -201,10 +201,10 @@ def _replace_with_stand_ins(needs: Needs, keys: Keys) -> dict[OfficeId, OfficeId
     return stand_ins
 
 
-def ledgers_of(needs: Needs, trial: Trial) -> Keys:
+def build_ledger_keys(needs: Needs, trial: Trial) -> ScenarioKeys:
     """Build the keys for a trial's offices, and for the consensus of its ledger or its two linked ledgers."""
     offices_by_part = {part: _select_participants(needs, trial, part) for part in _list_ledger_parts(trial)}
-    offices = offices_of(needs, sorted(chain(*offices_by_part.values())))
+    offices = build_office_keys(needs, sorted(chain(*offices_by_part.values())))
     if trial.part != "linked":
         return {"offices": offices, **_build_consensus_keys(needs, trial, trial.part)}
 
@@ -215,26 +215,26 @@ def ledgers_of(needs: Needs, trial: Trial) -> Keys:
     return {"offices": offices, "ledgers": ledgers, "links": [{"id": "link", "between": list(ledgers)}]}
 
 
-def _build_consensus_keys(needs: Needs, trial: Trial, part: Part) -> Keys:
+def _build_consensus_keys(needs: Needs, trial: Trial, part: Part) -> ScenarioKeys:
     """Build `consensus` for one ledger, and `governance` if the needs limit the number of validators."""
-    leader = trial.leader if trial.leader in needs.ordering(part) else needs.leader(trial.model, part)
+    leader = trial.leader if trial.leader in needs.list_validators(part) else needs.leader(trial.model, part)
     consensus = {
         "model": trial.model,
-        **timers(trial.model, trial.remedies, len(needs.filings)),
+        **build_timer_keys(trial.model, trial.remedies, len(needs.filings)),
         "first_leader": leader,
     }
     if not needs.validators or trial.model == "hub":
         return {"consensus": consensus}
-    return {"consensus": consensus | {"members": sorted(needs.ordering(part))}, "governance": {"members": "all"}}
+    return {"consensus": consensus | {"members": sorted(needs.list_validators(part))}, "governance": {"members": "all"}}
 
 
 def _select_participants(needs: Needs, trial: Trial, part: Part) -> list[OfficeId]:
     """Select the offices of one ledger. In a large consortium, a trial with faults has only a sample of them."""
     offices = needs.seated(part, has_joiners=trial.has_joiners)
-    if len(needs.filings) <= MOST_VALIDATORS or trial.kind in {"calm", "idle", "busy"}:
+    if len(needs.filings) <= MAX_VALIDATORS or trial.kind in {"calm", "idle", "busy"}:
         return sorted(offices)
 
-    essential = {*needs.ordering(part), needs.leader(trial.model, part), *needs.offices("joining")}
+    essential = {*needs.list_validators(part), needs.leader(trial.model, part), *needs.offices("joining")}
     essential |= {needs.largest("rest"), *needs.offices("cut_off")[:1]}
     optional = [office for office in offices if office not in essential]
     stride = len(optional) // _SAMPLED_NON_VALIDATORS + 1
@@ -245,14 +245,16 @@ def _list_ledger_parts(trial: Trial) -> tuple[Part, ...]:
     return ("rest", "region") if trial.part == "linked" else (trial.part,)
 
 
-def entries_in_filing(needs: Needs) -> int:
+def count_entries_per_filing(needs: Needs) -> int:
     """Count the ledger entries that are needed to hold one filing."""
-    return max(1, ceil(needs.entry_bytes / MOST_REQUEST_BYTES))
+    return max(1, ceil(needs.entry_bytes / MAX_REQUEST_BYTES))
 
 
-def filings_of(needs: Needs, kind: str, offices: Iterable[str], per_year: Fraction | int, until_us: Micros) -> Keys:
+def build_filing_load(
+    needs: Needs, kind: str, offices: Iterable[str], per_year: Fraction | int, until_us: Micros
+) -> ScenarioKeys:
     """Build a load of filings of the size that the needs file states, shared equally among these offices."""
-    entries = entries_in_filing(needs)
+    entries = count_entries_per_filing(needs)
     return {
         "register": {"kind": kind},
         "rate": f"{ceil(per_year * entries)} / year",
@@ -264,7 +266,7 @@ def filings_of(needs: Needs, kind: str, offices: Iterable[str], per_year: Fracti
     }
 
 
-def network_of(needs: Needs) -> Keys:
+def build_network_keys(needs: Needs) -> ScenarioKeys:
     """Build a scenario's `network` section."""
     return {"uplink": f"{needs.bandwidth_bps} bit/s"}
 
@@ -280,30 +282,32 @@ def _compute_busy_rates(needs: Needs, trial: Trial) -> Iterator[tuple[dict[Offic
         if not filings:
             continue
         # Where a block is final only after further blocks, those must not carry the next filing either.
-        validator_count = len(needs.ordering(part)) if needs.validators else len(offices)
+        validator_count = len(needs.list_validators(part)) if needs.validators else len(offices)
         gap_us = max(_FILING_GAP_US, MODELS[trial.model].delays_for(validator_count) * SECOND)
         yield filings, max(sum(filings.values()), YEAR // gap_us)
 
 
-def metered_us(needs: Needs, trial: Trial) -> Micros:
+def compute_metered_period_us(needs: Needs, trial: Trial) -> Micros:
     """Compute how long an idle or a busy trial lasts after its warm-up."""
-    filing_count = _BUSY_FILINGS if len(needs.filings) <= MOST_VALIDATORS else _FEW_BUSY_FILINGS
-    units = FACTOR if "quiet" in trial.remedies else 1
+    filing_count = _BUSY_FILINGS if len(needs.filings) <= MAX_VALIDATORS else _FEW_BUSY_FILINGS
+    units = REMEDY_FACTOR if "quiet" in trial.remedies else 1
     for _, rate in _compute_busy_rates(needs, trial):
         units = max(units, ceil(Fraction(filing_count * YEAR, rate * _METERING_UNIT_US)))
     return units * _METERING_UNIT_US
 
 
-def _build_cost_trial(needs: Needs, trial: Trial) -> Keys:
+def _build_cost_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
     """Build a run without load, or one with about 40 filings on each ledger, in the proportions of the needs file."""
-    end_us = START_US + metered_us(needs, trial)
+    end_us = START_US + compute_metered_period_us(needs, trial)
     loads = []
     for filings, rate in _compute_busy_rates(needs, trial):
         total = sum(filings.values())
         for office, count in filings.items():
-            load = filings_of(needs, needs.kinds[office], [office], Fraction(count * rate, total), end_us - 5 * SECOND)
+            load = build_filing_load(
+                needs, needs.kinds[office], [office], Fraction(count * rate, total), end_us - 5 * SECOND
+            )
             loads.append(load | {"model": "poisson" if rate == total else "evenly-spaced"})
-    return {"duration": format_duration(end_us), **ledgers_of(needs, trial), "costs": _CPU_COSTS, "load": loads}
+    return {"duration": format_duration(end_us), **build_ledger_keys(needs, trial), "costs": _CPU_COSTS, "load": loads}
 
 
 class _Roles(NamedTuple):
@@ -321,11 +325,11 @@ class _Roles(NamedTuple):
     filers: list[OfficeId]
 
 
-def _build_latency_trial(needs: Needs, trial: Trial) -> Keys:
+def _build_latency_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
     """Build a trial that measures the time to finality: without faults, with faults, or while offices join."""
-    keys = ledgers_of(needs, trial)
+    keys = build_ledger_keys(needs, trial)
     roles = _assign_roles(needs, trial, keys)
-    filings_end_us = START_US + filing_us(needs, trial)
+    filings_end_us = START_US + compute_filing_period_us(needs, trial)
     end_us = filings_end_us + trial.patience_us + SECOND
     faults = _build_faults(roles, trial.lie, end_us)
 
@@ -339,7 +343,7 @@ def _build_latency_trial(needs: Needs, trial: Trial) -> Keys:
         end_us += MINUTE + SECOND
 
     first_filer = roles.filers[-1]
-    keys |= first_filing(roles.kinds[first_filer], first_filer)
+    keys |= build_first_filing(roles.kinds[first_filer], first_filer)
     if roles.joining:
         keys["steps"] += _build_admission_steps(roles, filings_end_us)
         expectations.append({"id": "admitted", "limit": {"metric": "refused_share", "at_most": "0 %"}})
@@ -351,14 +355,14 @@ def _build_latency_trial(needs: Needs, trial: Trial) -> Keys:
     return {
         "duration": format_duration(end_us),
         **keys,
-        "network": network_of(needs),
+        "network": build_network_keys(needs),
         "load": _build_latency_load(needs, trial, roles, filings_end_us),
         "faults": faults,
         "expect": expectations,
     }
 
 
-def _assign_roles(needs: Needs, trial: Trial, keys: Keys) -> _Roles:
+def _assign_roles(needs: Needs, trial: Trial, keys: ScenarioKeys) -> _Roles:
     """Decide which offices are faulty and which file. In a Byzantine trial, also put stand-ins into `keys`."""
     codes = {office: office for office in keys["offices"]}
     founders = [office for office in codes if office in needs.members]
@@ -382,9 +386,9 @@ def _assign_roles(needs: Needs, trial: Trial, keys: Keys) -> _Roles:
     return _Roles(kinds, validators, members, byzantine, crashed, cut_off, joining, filers)
 
 
-def _build_faults(roles: _Roles, behaviour: str, end_us: Micros) -> list[Keys]:
+def _build_faults(roles: _Roles, behaviour: str, end_us: Micros) -> list[ScenarioKeys]:
     start = format_duration(START_US)
-    faults: list[Keys] = [
+    faults: list[ScenarioKeys] = [
         {"at": start, "byzantine": {"office": office, "behaviour": behaviour}} for office in roles.byzantine
     ]
     if roles.crashed:
@@ -395,10 +399,10 @@ def _build_faults(roles: _Roles, behaviour: str, end_us: Micros) -> list[Keys]:
     return faults
 
 
-def _build_basic_expectations(needs: Needs, trial: Trial) -> list[Keys]:
+def _build_basic_expectations(needs: Needs, trial: Trial) -> list[ScenarioKeys]:
     """Build the expectations of every latency trial: safety, and a limit on the time to finality of each ledger."""
     guarantees = (*SAFETY, STEADY) if trial.kind == "calm" else SAFETY
-    expectations: list[Keys] = [{"id": guarantee, "always": guarantee} for guarantee in guarantees]
+    expectations: list[ScenarioKeys] = [{"id": guarantee, "always": guarantee} for guarantee in guarantees]
 
     allowed_us = needs.count("wait" if trial.kind == "calm" else "wait_in_trouble") or LONGEST_WAIT_US
     limit = {"metric": "time_to_final", "stat": "max", "at_most": format_duration(min(allowed_us, trial.patience_us))}
@@ -410,10 +414,10 @@ def _build_basic_expectations(needs: Needs, trial: Trial) -> list[Keys]:
     return expectations
 
 
-def _build_admission_steps(roles: _Roles, filing_time_us: Micros) -> list[Keys]:
+def _build_admission_steps(roles: _Roles, filing_time_us: Micros) -> list[ScenarioKeys]:
     """Build the steps in which the first leader admits each joining office, and each then files a right."""
     leader = roles.validators[0]
-    steps: list[Keys] = []
+    steps: list[ScenarioKeys] = []
     for number, office in enumerate(roles.joining, 1):
         motion = f"admit-{number}"
         steps.append({"id": motion, "propose": {"at_office": leader, "decision": "admit-office", "office": office}})
@@ -424,10 +428,10 @@ def _build_admission_steps(roles: _Roles, filing_time_us: Micros) -> list[Keys]:
     return steps
 
 
-def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Micros) -> list[Keys]:
+def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Micros) -> list[ScenarioKeys]:
     """Build one filing at the start, and a stream of filings on each side of the partition, if there is one."""
     mean_rate = sum(needs.filings[office] for office in needs.seated(trial.part))
-    realistic_rate = PEAK * mean_rate if trial.kind == "calm" else mean_rate
+    realistic_rate = PEAK_LOAD_FACTOR * mean_rate if trial.kind == "calm" else mean_rate
     # Filings arrive more often than in reality, so that one meets the worst moment. But the added ones fill at most a
     # quarter of an uplink.
     one_per_second = YEAR // SECOND
@@ -436,7 +440,9 @@ def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Mic
 
     # All entries of the first filing arrive within a millisecond.
     first_filer = roles.filers[-1]
-    first_load = filings_of(needs, roles.kinds[first_filer], [first_filer], YEAR // MILLISECOND, START_US + MILLISECOND)
+    first_load = build_filing_load(
+        needs, roles.kinds[first_filer], [first_filer], YEAR // MILLISECOND, START_US + MILLISECOND
+    )
     loads = [first_load | {"model": "evenly-spaced"}]
 
     region_filers = [office for office in roles.filers if office in roles.cut_off]
@@ -444,11 +450,13 @@ def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Mic
     for side in (region_filers, other_filers):
         for kind in dict.fromkeys(roles.kinds[office] for office in side):
             offices = [office for office in side if roles.kinds[office] == kind]
-            loads.append(filings_of(needs, kind, offices, Fraction(yearly_rate * len(offices), len(side)), until_us))
+            loads.append(
+                build_filing_load(needs, kind, offices, Fraction(yearly_rate * len(offices), len(side)), until_us)
+            )
     return loads
 
 
-def constitution_keys(needs: Needs, name: str) -> Keys:
+def build_constitution_scenario(needs: Needs, name: str) -> ScenarioKeys:
     """Build a scenario without events, under the voting rule of this name."""
-    offices = offices_of(needs, needs.members)
-    return {"duration": "5 s", "offices": offices, "consensus": "hub", "governance": governance_keys(needs, name)}
+    offices = build_office_keys(needs, needs.members)
+    return {"duration": "5 s", "offices": offices, "consensus": "hub", "governance": build_governance_keys(needs, name)}

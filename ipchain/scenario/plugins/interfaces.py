@@ -14,9 +14,9 @@ from ipchain.consensus.bridge import Bridge
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.plugin_core import record_decoders, wire_types
 from ipchain.consensus.quorum import byzantine_quorum, majority
-from ipchain.plugins.child import ChildFailed, checksums, resolved
+from ipchain.plugins.child import ChildFailed, compute_checksums, resolve_command
 from ipchain.plugins.mistakes import call_plugin, check_call, make_plugin_error
-from ipchain.plugins.plugin import BUILT_IN, INSTALLED, Description, Plugin, installed
+from ipchain.plugins.plugin import BUILT_IN_PLUGINS, INSTALLED_PREFIX, Description, Plugin, list_entry_points
 from ipchain.problems import InvalidValue
 from ipchain.scenario.yaml import values
 from ipchain.trace.events import KINDS
@@ -45,7 +45,7 @@ _PARAMETERS_BY_KIND: Final = {
 }
 
 
-def arguments_of(plugin: Plugin) -> tuple[tuple[str, object], ...]:
+def parse_plugin_arguments(plugin: Plugin) -> tuple[tuple[str, object], ...]:
     """Parse the parameters that the scenario passes. `timeout: 2 s` sets `timeout_us`. Raises PluginError."""
     definition = plugin.definition()
     if not callable(definition):
@@ -63,7 +63,7 @@ def arguments_of(plugin: Plugin) -> tuple[tuple[str, object], ...]:
             message = f"it has no parameter '{key}', only {', '.join(parameters) or 'none'}"
             raise make_plugin_error(plugin.name, message, definition)
 
-        value = values.duration(text) if name.endswith("_us") else _parse_value(text, parameters[name].default)
+        value = values.parse_duration(text) if name.endswith("_us") else _parse_value(text, parameters[name].default)
         if isinstance(value, InvalidValue):
             raise make_plugin_error(plugin.name, f"its parameter '{key}': {value.message}; {value.note}", None)
         arguments.append((name, value))
@@ -79,7 +79,7 @@ def _parse_value(text: str, default: object) -> object:
         return text
     if re.fullmatch(r"-?\d{1,18}(\.\d{1,18})?", text, re.ASCII):
         return float(text) if "." in text else int(text)
-    for value in (values.parse_bool(text), values.share(text)):
+    for value in (values.parse_bool(text), values.parse_share(text)):
         if not isinstance(value, InvalidValue):
             return value
     if isinstance(default, int | float):
@@ -87,13 +87,13 @@ def _parse_value(text: str, default: object) -> object:
     return text
 
 
-def description_of(plugin: Plugin) -> Description:
+def inspect_plugin(plugin: Plugin) -> Description:
     """Check the plugin's interface and describe it. Raises PluginError if it lacks something that its kind needs."""
     definition = plugin.definition()
     unwrapped = getattr(definition, "func", definition)
     first_line = (unwrapped.__doc__ or "").strip().partition("\n")[0].rstrip(".")
     facts: dict[str, object] = {
-        "meaning": first_line[: values.LONGEST_TEXT],
+        "meaning": first_line[: values.MAX_TEXT_LENGTH],
         "version": _format_version(plugin, unwrapped),
     }
 
@@ -178,7 +178,7 @@ def is_bridge(definition: Any) -> bool:
 
 def _checksum_programs(plugin: Plugin, bridge: type[Bridge]) -> tuple[str, ...]:
     try:
-        return checksums(resolved(getattr(plugin.code(), "keywords", {}).get("command", bridge.command)))
+        return compute_checksums(resolve_command(getattr(plugin.code(), "keywords", {}).get("command", bridge.command)))
     except ChildFailed as failure:
         raise make_plugin_error(plugin.name, f"its program {failure}", None) from None
     except (OSError, ValueError) as error:
@@ -190,7 +190,7 @@ def _find_base_protocol(definition: Any) -> str:
     ancestors = definition.__mro__ if inspect.isclass(definition) else (definition,)
     for ancestor in ancestors:
         reference = f"{getattr(ancestor, '__module__', '')}:{getattr(ancestor, '__qualname__', '')}"
-        if BUILT_IN.get(reference) == "protocol":
+        if BUILT_IN_PLUGINS.get(reference) == "protocol":
             return str(ancestor.__module__.split(".")[2])
 
         constructor = vars(ancestor).get("__init__") if inspect.isclass(ancestor) else ancestor
@@ -234,9 +234,9 @@ def _check_method(name: str, definition: type, method: str, *parameters: str) ->
 
 def _format_version(plugin: Plugin, definition: Any) -> str:
     """Format an installed plugin's package, version and file digest, which changes in an editable install."""
-    if not plugin.reference.startswith(INSTALLED):
+    if not plugin.reference.startswith(INSTALLED_PREFIX):
         return ""
-    package = installed(plugin.kind)[plugin.reference.removeprefix(INSTALLED)].dist
+    package = list_entry_points(plugin.kind)[plugin.reference.removeprefix(INSTALLED_PREFIX)].dist
     words = [package.name, package.version] if package else []
     with suppress(OSError, TypeError):
         words.append(hashlib.sha256(Path(inspect.getfile(definition)).read_bytes()).hexdigest()[:12])

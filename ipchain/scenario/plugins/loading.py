@@ -9,37 +9,37 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from ipchain.plugins.imports import files_of
+from ipchain.plugins.imports import collect_plugin_files
 from ipchain.plugins.mistakes import PluginError
-from ipchain.plugins.plugin import BUILT_IN, INSTALLED, Plugin, installed
+from ipchain.plugins.plugin import BUILT_IN_PLUGINS, INSTALLED_PREFIX, Plugin, list_entry_points
 from ipchain.problems import Position
 from ipchain.scenario.files import NotReadable, ScenarioSource
-from ipchain.scenario.plugins.interfaces import arguments_of, description_of, is_bridge
-from ipchain.scenario.plugins.section import DESCRIPTIONS, read_descriptions
+from ipchain.scenario.plugins.interfaces import inspect_plugin, is_bridge, parse_plugin_arguments
+from ipchain.scenario.plugins.section import PLUGIN_DESCRIPTIONS_FILE, read_descriptions
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.suggestions import format_short_list
 
 _CODE_WARNING: Final = "Code can do whatever you can do on this computer. In Python write allow_code=True."
 
 
-def loaded(declared: Plugin, position: Position, source: ScenarioSource, report: ProblemReport) -> Plugin | None:
+def load_plugin(declared: Plugin, position: Position, source: ScenarioSource, report: ProblemReport) -> Plugin | None:
     """Complete a declared plugin with its files, arguments and description. Return None after reporting an error."""
     file, _, attribute = declared.reference.rpartition(":")
-    is_installed = declared.reference.startswith(INSTALLED)
+    is_installed = declared.reference.startswith(INSTALLED_PREFIX)
     is_file = file.endswith(".py")
-    if not is_file and not is_installed and BUILT_IN.get(declared.reference) != declared.kind:
-        built_in_references = [reference for reference, kind in BUILT_IN.items() if kind == declared.kind]
+    if not is_file and not is_installed and BUILT_IN_PLUGINS.get(declared.reference) != declared.kind:
+        built_in_references = [reference for reference, kind in BUILT_IN_PLUGINS.items() if kind == declared.kind]
         note = f"write one of {', '.join(built_in_references)}" if built_in_references else "write its name"
         report.add("E121", position, f"'{declared.reference}' is no built-in {declared.kind}", note)
         return None
 
     try:
-        files = files_of(file, source.neighbour(file), partial(_read_if_present, source)) if is_file else ()
+        files = collect_plugin_files(file, source.neighbour(file), partial(_read_if_present, source)) if is_file else ()
         if source.code.is_stored:
-            description = read_descriptions(source.neighbour(DESCRIPTIONS)).get(declared.name)
+            description = read_descriptions(source.neighbour(PLUGIN_DESCRIPTIONS_FILE)).get(declared.name)
             if description is not None:
                 return replace(declared, files=files, description=description)
-            report.add("E121", position, f"{DESCRIPTIONS} does not describe '{declared.name}'")
+            report.add("E121", position, f"{PLUGIN_DESCRIPTIONS_FILE} does not describe '{declared.name}'")
             return None
     except NotReadable as error:
         report.add("E103", position, str(error), "name a file in this folder or below")
@@ -48,7 +48,7 @@ def loaded(declared: Plugin, position: Position, source: ScenarioSource, report:
         report.add("E121", position, str(error))
         return None
 
-    if is_installed and attribute not in installed(declared.kind):
+    if is_installed and attribute not in list_entry_points(declared.kind):
         message = f"no installed package has the {declared.kind} '{attribute}'"
         report.add("E121", position, message, f"install the one with this entry point in 'ipchain.{declared.kind}'")
         return None
@@ -66,8 +66,8 @@ def loaded(declared: Plugin, position: Position, source: ScenarioSource, report:
             message = f"this would let '{plugin.name}' run a program with {parameters}"
             report.add("E120", position, message, "read it, then add --allow-code", _CODE_WARNING)
             return None
-        plugin = replace(plugin, arguments=arguments_of(plugin))
-        return replace(plugin, description=description_of(plugin))
+        plugin = replace(plugin, arguments=parse_plugin_arguments(plugin))
+        return replace(plugin, description=inspect_plugin(plugin))
     except PluginError as error:
         report.add("E121", position, str(error))
         return None

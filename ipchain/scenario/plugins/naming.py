@@ -15,21 +15,21 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from ipchain.adversary.catalogue import DECEITS
-from ipchain.plugins.plugin import INSTALLED, KINDS, Kind, Plugin, installed, register
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
+from ipchain.plugins.plugin import INSTALLED_PREFIX, KINDS, Kind, Plugin, list_entry_points, register_plugins
 from ipchain.problems import Position, has_errors
 from ipchain.scenario.files import ScenarioSource
 from ipchain.scenario.plugins.section import PLUGINS
 from ipchain.scenario.reading.binding import TRIAL
-from ipchain.scenario.reading.corrections import same_word
+from ipchain.scenario.reading.corrections import find_equivalent_word
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, PluginNode, ProblemReport
-from ipchain.scenario.reading.reader import NOTE_PREFIX, Reader
-from ipchain.scenario.reading.scalars import code_reference
+from ipchain.scenario.reading.reader import NOTE_PREFIX, TreeReader
+from ipchain.scenario.reading.scalars import parse_code_reference
 from ipchain.scenario.sections.consensus import MODEL_WORDS
-from ipchain.scenario.sections.expectations import ANY_GUARANTEE
 from ipchain.scenario.sections.governance import GOVERNANCE_WORDS
-from ipchain.scenario.sections.metric_words import ANY_METRIC, OPEN_TO_PLUGINS
-from ipchain.scenario.sections.network import SHAPE_WORDS
+from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, OPEN_TO_PLUGINS
+from ipchain.scenario.sections.network import DELAY_SHAPE_WORDS
 from ipchain.scenario.sections.steps import LOAD_WORDS
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.scenario.sections.voters import VOTER_WORDS
@@ -51,21 +51,21 @@ _PATHS_BY_KIND: Final[Mapping[Kind, tuple[str, ...]]] = {
 BUILT_IN: Final[Mapping[Kind, Collection[str]]] = {
     "protocol": MODEL_WORDS.words,
     "governance": GOVERNANCE_WORDS.words,
-    "check": ANY_GUARANTEE,
-    "metric": ANY_METRIC.keys() - OPEN_TO_PLUGINS,
+    "check": GUARANTEE_DESCRIPTIONS,
+    "metric": ALL_METRICS.keys() - OPEN_TO_PLUGINS,
     "load": LOAD_WORDS.words,
-    "delay": SHAPE_WORDS.words,
-    "liar": DECEITS,
+    "delay": DELAY_SHAPE_WORDS.words,
+    "liar": BYZANTINE_BEHAVIOURS,
     "voter": VOTER_WORDS.words,
 }
 
 
-def with_plugins(tree: MapNode, source: ScenarioSource, report: ProblemReport) -> MapNode | None:
+def resolve_plugins(tree: MapNode, source: ScenarioSource, report: ProblemReport) -> MapNode | None:
     """Load the tree's plugins, mark each mention, and list them under `plugins`. None if one cannot be loaded."""
     earlier_problem_count = len(report.problems)
     registry = _PluginRegistry(source, report)
     if (section := tree.entry("plugins")) is not None:
-        registry.declare_all(Reader(report, TOP).value(section.value, PLUGINS.shape, "plugins", section.key.spot))
+        registry.declare_all(TreeReader(report, TOP).value(section.value, PLUGINS.shape, "plugins", section.key.spot))
 
     for kind, dotted_paths in _PATHS_BY_KIND.items():
         for dotted_path in dotted_paths:
@@ -80,7 +80,7 @@ def with_plugins(tree: MapNode, source: ScenarioSource, report: ProblemReport) -
         return None
 
     plugins = tuple(node.plugin for node in registry.declared.values())
-    register(plugins)
+    register_plugins(plugins)
     if not plugins:
         return tree
 
@@ -88,14 +88,14 @@ def with_plugins(tree: MapNode, source: ScenarioSource, report: ProblemReport) -
         if node.plugin.kind == "check" and name not in registry.used:
             tree = _add_check_expectation(tree, node)
     if (questions := tree.get("ask")) is not None:
-        tree = _set_key(tree, "ask", with_known_plugins(questions, plugins))
+        tree = _set_key(tree, "ask", mark_known_plugins(questions, plugins))
     declarations = {
         name: _make_mapping(node.spot, {node.plugin.kind: node}) for name, node in registry.declared.items()
     }
     return _set_key(tree, "plugins", _make_mapping(tree.spot, declarations))
 
 
-def with_known_plugins(question: Node, plugins: Collection[Plugin]) -> Node:
+def mark_known_plugins(question: Node, plugins: Collection[Plugin]) -> Node:
     """Mark these plugins where a question names them. A question cannot add a plugin, as that would change the run."""
     for kind, key, subkey in (("check", "always", "guarantee"), ("metric", "metric", "name")):
         plugins_by_text: dict[str, Plugin] = {}
@@ -156,17 +156,17 @@ class _PluginRegistry:
 
         name = text.rpartition(":")[2]
         if ":" in text or ".py" in node.text:
-            reference = code_reference(text if ":" in text else node.text)
+            reference = parse_code_reference(text if ":" in text else node.text)
             if not isinstance(reference, str):
                 self._report.add_invalid(reference, node.spot)
                 return node
             existing = self.declared.get(name)
             is_taken = existing is not None and existing.plugin.reference != reference
-            if same_word(name, BUILT_IN[kind]) or is_taken:
+            if find_equivalent_word(name, BUILT_IN[kind]) or is_taken:
                 name = _derive_qualified_name(reference)
             self._declare(Plugin(kind, name, reference), node.spot)
-        elif name not in self.declared and name not in self._failed and name in installed(kind):
-            self._declare(Plugin(kind, name, INSTALLED + name), node.spot)
+        elif name not in self.declared and name not in self._failed and name in list_entry_points(kind):
+            self._declare(Plugin(kind, name, INSTALLED_PREFIX + name), node.spot)
         if name not in self.declared:
             return node
 
@@ -178,21 +178,21 @@ class _PluginRegistry:
 
     def _declare(self, plugin: Plugin, position: Position) -> None:
         """Load a plugin under its name, unless that was tried already. Report a name that is taken or reserved."""
-        from ipchain.scenario.plugins.loading import loaded  # noqa: PLC0415 - few scenarios need it
+        from ipchain.scenario.plugins.loading import load_plugin  # noqa: PLC0415 - few scenarios need it
 
         name = plugin.name
         existing = self.declared.get(name)
         if name in self._failed or (existing is not None and existing.plugin.reference == plugin.reference):
             return
 
-        if existing is not None or same_word(name, BUILT_IN[plugin.kind]) or not name[0].isalpha():
+        if existing is not None or find_equivalent_word(name, BUILT_IN[plugin.kind]) or not name[0].isalpha():
             reason = f"stands for {existing.plugin.reference}" if existing else "is reserved"
             note = f"give it another under 'plugins': my-name: {{{plugin.kind}: {plugin.reference}}}"
             self._report.add("E121", position, f"the name '{name}' {reason}", note)
             self._failed.add(name)
             return
 
-        loaded_plugin = loaded(plugin, position, self._source, self._report)
+        loaded_plugin = load_plugin(plugin, position, self._source, self._report)
         if loaded_plugin is None:
             self._failed.add(name)
         else:

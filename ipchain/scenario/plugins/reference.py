@@ -4,8 +4,8 @@ import os
 import re
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.plugins.plugin import installed
-from ipchain.scenario.files import in_code
+from ipchain.plugins.plugin import list_entry_points
+from ipchain.scenario.files import make_source_from_code
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 
@@ -15,9 +15,11 @@ def names_plugin(target: str) -> bool:
     if target in MODELS or (not target.endswith(".py") and os.path.isfile(target)):  # noqa: PTH113 - it never raises
         return False
     is_reference = re.search(r"\.py(:|$)|^(installed|ipchain\.[a-z_.]+):", target) is not None
-    return is_reference or target in installed("protocol")
+    return is_reference or target in list_entry_points("protocol")
 
 
-def scenario_under(reference: str) -> Scenario:
+def load_protocol_scenario(reference: str) -> Scenario:
     """Load an empty scenario that uses this protocol, read from the working folder. Raises ScenarioError."""
-    return load(in_code(b"ipchain: 1\ntitle: A plugin\noffices: 7\n"), overrides=(f"consensus.model={reference}",))
+    return load(
+        make_source_from_code(b"ipchain: 1\ntitle: A plugin\noffices: 7\n"), overrides=(f"consensus.model={reference}",)
+    )

@@ -7,10 +7,10 @@ import msgspec
 
 from ipchain.plugins.plugin import KINDS, Description, Plugin
 from ipchain.scenario.reading.binding import Group, Key, MappingOf, Scalar
-from ipchain.scenario.reading.parsed import ParsedMapping, leaves
-from ipchain.scenario.yaml.writing import Line, in_braces, quoted
+from ipchain.scenario.reading.parsed import ParsedMapping, iter_leaves
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping, quote_if_needed
 
-DESCRIPTIONS: Final = "plugins.json"
+PLUGIN_DESCRIPTIONS_FILE: Final = "plugins.json"
 """The file in which a stored run keeps the `Description` of each plugin."""
 
 _MEANINGS: Final = {
@@ -42,29 +42,31 @@ PLUGINS: Final = Key(
 )
 
 
-def plugins_of(top: ParsedMapping) -> tuple[Plugin, ...]:
+def list_plugins(top: ParsedMapping) -> tuple[Plugin, ...]:
     """List the plugins of a file, after `naming` has resolved them."""
-    return tuple(leaf.plugin for leaf in leaves(top.block("plugins") or ParsedMapping(top.spot)) if leaf.plugin)
+    return tuple(leaf.plugin for leaf in iter_leaves(top.block("plugins") or ParsedMapping(top.spot)) if leaf.plugin)
 
 
-def plugin_lines(plugins: Iterable[Plugin]) -> Iterator[Line]:
+def write_plugins_section(plugins: Iterable[Plugin]) -> Iterator[YamlLine]:
     """Write the section as lines of a scenario file. Yield nothing if there are no plugins."""
     for index, plugin in enumerate(plugins):
         if index == 0:
-            yield Line("plugins:")
-        texts: dict[str, str] = {plugin.kind: quoted(plugin.reference, in_flow=True)}
+            yield YamlLine("plugins:")
+        texts: dict[str, str] = {plugin.kind: quote_if_needed(plugin.reference, in_flow=True)}
         if plugin.written:
-            texts["with"] = in_braces({key: quoted(text, in_flow=True) for key, text in plugin.written})
-        yield Line(f"  {plugin.name}: {in_braces(texts)}", remark=plugin.description.version)
+            texts["with"] = format_inline_mapping(
+                {key: quote_if_needed(text, in_flow=True) for key, text in plugin.written}
+            )
+        yield YamlLine(f"  {plugin.name}: {format_inline_mapping(texts)}", remark=plugin.description.version)
 
 
-def descriptions_file(plugins: Iterable[Plugin]) -> bytes:
-    """Encode the descriptions of the plugins as the content of the file `DESCRIPTIONS`."""
+def encode_descriptions(plugins: Iterable[Plugin]) -> bytes:
+    """Encode the descriptions of the plugins as the content of the file `PLUGIN_DESCRIPTIONS_FILE`."""
     return msgspec.json.encode({plugin.name: plugin.description for plugin in plugins}) + b"\n"
 
 
 def read_descriptions(raw: bytes) -> dict[str, Description]:
-    """Decode what `descriptions_file` wrote. The result is empty for any other content."""
+    """Decode what `encode_descriptions` wrote. The result is empty for any other content."""
     try:
         return msgspec.json.decode(raw, type=dict[str, Description])
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError):

@@ -1,6 +1,6 @@
 """Declare each key of the scenario format once: its type, default, documentation, and how it is read and written.
 
-    dataclass_key("busy", Busy, "an office is slow", _OFFICE, Key("each", Scalar("duration"), "time per message"))
+    make_dataclass_key("busy", Busy, "an office is slow", _OFFICE, Key("each", Scalar("duration"), "time per message"))
 
 This declaration validates `busy: {office: EM, each: 5 ms}`, builds `Busy(target, each_us)` and writes it back as YAML.
 The JSON Schema, the format reference and `ipchain explain` are generated from it too. A `Shape` is the type of a key's
@@ -21,12 +21,12 @@ from msgspec import Struct
 from ipchain.governance.constitution import Constitution
 from ipchain.names import OfficeId
 from ipchain.problems import has_errors
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, leaves
+from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
 from ipchain.scenario.reading.scalars import SCALARS, ScalarName
-from ipchain.scenario.yaml.writing import format_inline_list, in_braces
+from ipchain.scenario.yaml.writing import format_inline_list, format_inline_mapping
 from ipchain.structs import replaceable
 
-MOST_LISTED: Final = 12
+MAX_LISTED_WORDS: Final = 12
 """The longest list of allowed words that is given inline. A longer list gets its own page, named by its noun."""
 
 
@@ -152,7 +152,7 @@ class Key(Struct, frozen=True):
     meaning: str
     required: bool = False
     default: str = ""
-    """The default as documented. `with_defaults` takes it from the value class where it is a plain value."""
+    """The default as documented. `document_defaults` takes it from the value class where it is a plain value."""
     unavailable: bool = False
     """Part of the format, but not available yet."""
     models: tuple[str, ...] = ()
@@ -183,7 +183,7 @@ class Key(Struct, frozen=True):
 class Group(Struct, frozen=True):
     """A mapping with a fixed set of keys. The keys in each tuple of `exclusive` exclude each other.
 
-    `value` is the class that `build` constructs from them.
+    `value` is the class that `build_group_value` constructs from them.
     """
 
     name: str
@@ -227,7 +227,7 @@ Shape = Scalar | OneOf | ListOf | Pair | MappingOf | ByForm | Variants | Group |
 OFFICES: Final = ByForm(single=Scalar("office-or-all"), items=ListOf(Scalar("office")))
 
 
-def dataclass_key(
+def make_dataclass_key(
     name: str,
     value_class: type,
     meaning: str,
@@ -237,11 +237,11 @@ def dataclass_key(
     since: str = "",
 ) -> Key:
     """Declare the key of a step, fault or check, with subkeys for the attributes of a dataclass."""
-    group = Group(name, with_defaults(value_class, *keys), exclusive, value_class, check)
+    group = Group(name, document_defaults(value_class, *keys), exclusive, value_class, check)
     return Key(name, group, meaning, since=since)
 
 
-def with_defaults(value_class: type, *keys: Key) -> tuple[Key, ...]:
+def document_defaults(value_class: type, *keys: Key) -> tuple[Key, ...]:
     """Document each key with its default in the dataclass. Empty and zero defaults mean "not set" and are omitted."""
     defaults = _collect_defaults(value_class)
     return tuple(_document_default(key, defaults) for key in keys)
@@ -264,7 +264,7 @@ def _collect_defaults(value_class: type) -> Fields:
 # ---- reading ------------------------------------------------------------------------------------
 
 
-def build(group: Group, block: ParsedMapping, context: Context, **given: object) -> Any:
+def build_group_value(group: Group, block: ParsedMapping, context: Context, **given: object) -> Any:
     """Construct the group's value class from a parsed block. Return None after an error, which is in the report.
 
     `given` supplies further arguments; keys written in the block take precedence.
@@ -334,13 +334,13 @@ def _convert(shape: Shape, parsed: Value, context: Context) -> object:
         case MappingOf(value=item_shape), ParsedMapping(fields=fields):
             return tuple((name, _convert(item_shape, item, context)) for name, item in fields.items())
         case Group() as group, ParsedMapping() as block:
-            return build(group, block, context)
+            return build_group_value(group, block, context)
     raise AssertionError("this key needs its own 'read'", shape)
 
 
 def read_offices(parsed: Value, context: Context) -> tuple[OfficeId, ...]:
     """Read a key of the shape `OFFICES`: the named offices without duplicates, or all offices for `all` or none."""
-    codes = tuple(dict.fromkeys(OfficeId(str(leaf.value)) for leaf in leaves(parsed)))
+    codes = tuple(dict.fromkeys(OfficeId(str(leaf.value)) for leaf in iter_leaves(parsed)))
     return context.offices if not codes or "all" in codes else codes
 
 
@@ -376,7 +376,7 @@ def _format_value(shape: Shape, value: Any) -> str:
         case ListOf() | Pair():
             return f"[{', '.join(_format_value(shape.of, item) for item in value)}]"
         case MappingOf():
-            return in_braces({name: _format_value(shape.value, item) for name, item in value})
+            return format_inline_mapping({name: _format_value(shape.value, item) for name, item in value})
         case Group():
-            return in_braces(write_fields(shape.fields, value))
+            return format_inline_mapping(write_fields(shape.fields, value))
     raise AssertionError("this key needs its own 'write'", shape)

@@ -19,9 +19,9 @@ from typing import Final
 from unicodedata import normalize
 
 from ipchain.names import DAY, OfficeId
-from ipchain.problems import SPELLING, Edit, InvalidValue, Problem, truncate
+from ipchain.problems import SPELLING_CODE, Edit, InvalidValue, Problem, truncate
 from ipchain.rights.calendar import add_term
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_office_code, is_real, offices_called
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, find_offices_by_name, is_office_code, is_real_office
 from ipchain.scenario.model import DEFAULT_CALENDAR
 from ipchain.scenario.reading.binding import (
     ALIASES,
@@ -41,14 +41,14 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.edits import format_scalar, is_editable
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.party_lists import expand_parties
-from ipchain.scenario.reading.reader import NOTE_PREFIX, trial_of
+from ipchain.scenario.reading.reader import NOTE_PREFIX, build_trial_shape
 from ipchain.scenario.reading.scalars import SCALARS
-from ipchain.scenario.sections.expectations import bound_for
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_bounds import parse_metric_bound
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.top_level import PARTIES, TOP
 from ipchain.scenario.yaml import values
-from ipchain.scenario.yaml.guard import DAMAGE, damage_in
-from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, one_number
+from ipchain.scenario.yaml.guard import TYPOGRAPHIC_CHARACTERS, find_typographic_character
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, join_split_number
 
 _SYNONYMS: Final = {
     "licence": "license", "sublicense": "sublicence", "behavior": "behaviour",
@@ -81,7 +81,7 @@ VARIANTS: Final = Group(
     "variants",
     tuple(
         Key(key.key, MappingOf(Scalar("name"), key.shape), key.meaning)
-        for key in (*TOP.fields, Key(TRIAL, trial_of(TOP), ""))
+        for key in (*TOP.fields, Key(TRIAL, build_trial_shape(TOP), ""))
     ),
 )
 """The shape of `variants` as an ordinary group, so that it can be traversed like any other key."""
@@ -92,7 +92,7 @@ _DATED_KEYS: Final = ("at", "on", "date", "when")
 _SEPARATOR: Final = re.compile(r", and |[,;] ?| and ")
 
 
-def corrected(tree: Node, report: ProblemReport, shape: Group = TOP) -> Node:
+def apply_corrections(tree: Node, report: ProblemReport, shape: Group = TOP) -> Node:
     """Apply all corrections to the tree of a scenario, or of another file with this shape."""
     if not isinstance(tree, MapNode):
         return tree
@@ -119,7 +119,7 @@ class _Corrector:
     def correct_group(self, node: MapNode, shape: Group | Choice | MappingOf) -> MapNode:
         """Correct the keys of a mapping and everything below them."""
         if metric := _get_text(node, "metric"):
-            self._metric = same_word(metric, ANY_METRIC)
+            self._metric = find_equivalent_word(metric, ALL_METRICS)
 
         used_keys = set(node.keys())
         entries = []
@@ -158,7 +158,7 @@ class _Corrector:
         if shape is TOP and _normalise_word(text) in _CALENDAR_KEYS and _parse_date(entry.value):
             return "calendar"
         keys = shape.fields if isinstance(shape, Group) else (*shape.words, *shape.common)
-        return same_word(text, [key.key for key in keys if key.key not in _EXACT_KEYS])
+        return find_equivalent_word(text, [key.key for key in keys if key.key not in _EXACT_KEYS])
 
     def _correct_value(self, node: Node, shape: Shape | None) -> Node:
         if shape is PARTIES:
@@ -254,7 +254,7 @@ class _Corrector:
     def _find_valid_spelling(self, text: str, shape: Scalar | OneOf) -> str:
         """Return the text if it is valid, else its valid spelling. The result is empty if there is not exactly one."""
         if isinstance(shape, OneOf):
-            return text if text in shape.words else same_word(_remove_typography(text), shape.words)
+            return text if text in shape.words else find_equivalent_word(_remove_typography(text), shape.words)
         if shape.kind in {"switch", "change"}:
             return _normalise_path(text)
         if SCALARS[shape.kind].prose:
@@ -275,7 +275,7 @@ class _Corrector:
             text = re.sub(r"(?i)\A(?:nice )?(?:class(?:es)?|cl\.?) ?", "", text)
 
         if shape.kind == "bound" and self._metric:
-            value: object = bound_for(text, self._metric)
+            value: object = parse_metric_bound(text, self._metric)
         else:
             value = SCALARS[shape.kind].read(text)
         if isinstance(value, InvalidValue):
@@ -292,13 +292,13 @@ class _Corrector:
             return plain_text.upper()
 
         invented_codes = self._office_ids.get(text.casefold(), set()).intersection(ALL_INVENTED_CODES)
-        codes = invented_codes.union(offices_called(text), offices_called(plain_text))
+        codes = invented_codes.union(find_offices_by_name(text), find_offices_by_name(plain_text))
         if not codes:
             # Try again without article, full stops and spaces: `the U.S.`, `UK IPO`.
             bare_name = re.sub(r"(?i)\Athe +", "", plain_text).replace(".", "")
             for spelling in (bare_name, bare_name.replace(" ", "")):
-                codes.update(offices_called(spelling))
-                if is_real(spelling):
+                codes.update(find_offices_by_name(spelling))
+                if is_real_office(spelling):
                     codes.add(spelling)
         return _get_if_unique(codes)
 
@@ -316,9 +316,9 @@ def _is_cut_by_comma(next_entry: Entry | None, shape: Group | Choice | MappingOf
 
 def _index_declared_ids(top: MapNode, key: str) -> Mapping[str, set[str]]:
     """Index the ids under `offices` or `parties`, including their variants, by casefolded id and name."""
-    sections = [entry.value for entry in top.entries if same_word(entry.key.text, [key])]
+    sections = [entry.value for entry in top.entries if find_equivalent_word(entry.key.text, [key])]
     for axis in _get_entries(top.get("variants")):
-        if same_word(axis.key.text, [key]):
+        if find_equivalent_word(axis.key.text, [key]):
             sections += (variant.value for variant in _get_entries(axis.value))
     if key == "parties":
         sections = [expand_parties(section, ProblemReport()) for section in sections]
@@ -366,7 +366,7 @@ def _is_same_key(first: str, second: str) -> bool:
     if ALIASES.get(first, first) == ALIASES.get(second, second):
         return True
     code, name = sorted((first, second), key=len)
-    return len(code) == 2 and code.isupper() and len(name) > 2 and offices_called(name) == (code,)
+    return len(code) == 2 and code.isupper() and len(name) > 2 and find_offices_by_name(name) == (code,)
 
 
 def _normalise_path(text: str) -> str:
@@ -374,19 +374,19 @@ def _normalise_path(text: str) -> str:
     path, equals, value = text.partition("=")
     keys = path.strip().split(".")
     if keys == ["central"] and not is_office_code(value.strip()):
-        codes = offices_called(value)
+        codes = find_offices_by_name(value)
         if len(codes) == 1:
             return f"central={codes[0]}"
 
     # A step may have the id `nodes`, but none of its keys is the name of an office.
     if len(keys) == 3 and ALIASES.get(keys[0], keys[0]) == "offices":
-        codes = (OfficeId(keys[1]),) if is_office_code(keys[1]) else offices_called(keys[1])
+        codes = (OfficeId(keys[1]),) if is_office_code(keys[1]) else find_offices_by_name(keys[1])
         if len(codes) == 1 and keys[:2] != ["offices", codes[0]]:
             return f"offices.{codes[0]}.{keys[2]}{equals}{value}"
     return text
 
 
-def same_word(text: str, words: Iterable[str]) -> str:
+def find_equivalent_word(text: str, words: Iterable[str]) -> str:
     """Find the word that equals the text apart from case and separators, or is its synonym. Empty if none does."""
     words_by_spelling = {_normalise_word(word): word for word in words}
     spelling = _normalise_word(text)
@@ -402,10 +402,12 @@ def _normalise_word(text: str) -> str:
 
 def _remove_typography(text: str) -> str:
     """Replace typographic spaces, hyphens and digits with plain ones."""
-    if text.isascii() or damage_in(text) is None:
+    if text.isascii() or find_typographic_character(text) is None:
         return text
     characters = text.replace("\u200b", "")
-    plain_text = "".join(normalize("NFKC", character) if character in DAMAGE else character for character in characters)
+    plain_text = "".join(
+        normalize("NFKC", character) if character in TYPOGRAPHIC_CHARACTERS else character for character in characters
+    )
     return re.sub("[\u2010-\u2014\u2212]", "-", plain_text).strip()
 
 
@@ -413,7 +415,7 @@ def _rejoin_split_numbers(items: tuple[Node, ...]) -> tuple[Node, ...]:
     """Rejoin a pair such as `[0,5 s, 1,5 s]`, which YAML splits at every comma. Do so only if two values result."""
     joined_items: list[Node] = []
     for item in items:
-        number = one_number(joined_items[-1], item) if joined_items else None
+        number = join_split_number(joined_items[-1], item) if joined_items else None
         if number:
             joined_items[-1] = number
         else:
@@ -438,7 +440,7 @@ def _get_text(group: Node, key: str) -> str:
 def _report_correction(report: ProblemReport, node: ScalarNode, advice: str, *edits: Edit) -> None:
     """Report a correction as advice. A value that spans lines or has escapes gets no automatic edit."""
     message = f"'{truncate(node.text)}' is understood; {advice}"
-    report.problems.append(Problem(SPELLING, node.spot, message, advice, edits=edits if is_editable(node) else ()))
+    report.problems.append(Problem(SPELLING_CODE, node.spot, message, advice, edits=edits if is_editable(node) else ()))
 
 
 # ---- dates in steps -----------------------------------------------------------------------------
@@ -465,7 +467,7 @@ def _insert_calendar_jumps(steps: Node, top: MapNode, report: ProblemReport) -> 
         else:
             items.append(step)
 
-        jump = values.day_or_term(_get_text(step, "jump"))
+        jump = values.parse_date_or_term(_get_text(step, "jump"))
         if isinstance(jump, date):
             today = jump
         elif today is not None and not isinstance(jump, InvalidValue):
@@ -492,7 +494,7 @@ def _are_in_file_order(steps: ListNode) -> bool:
                 return False
 
         time_text = _get_text(step, "at")
-        due_us = values.duration(time_text) if time_text else None
+        due_us = values.parse_duration(time_text) if time_text else None
         if isinstance(due_us, int):
             if not latest_us <= due_us < DAY:
                 return False
@@ -541,7 +543,7 @@ def _parse_date(node: Node | None) -> date | None:
     """Parse a date, also in a misspelling that has only one meaning. Return None for anything else."""
     if not isinstance(node, ScalarNode):
         return None
-    day = values.calendar_date(_remove_typography(node.text))
+    day = values.parse_date(_remove_typography(node.text))
     if isinstance(day, InvalidValue):
         return date.fromisoformat(day.meant) if day.meant else None
     return day

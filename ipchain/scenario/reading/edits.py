@@ -7,7 +7,7 @@ import json
 import re
 from dataclasses import replace
 
-from ipchain.problems import OPTION, Edit, Position
+from ipchain.problems import OVERRIDE_SOURCE, Edit, Position
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
 
 
@@ -30,7 +30,7 @@ def replace_scalar(node: ScalarNode, text: str) -> tuple[Edit, ...]:
 
 def insert_before(position: Position, text: str) -> tuple[Edit, ...]:
     """Insert a key with its value, or a list item, before the one at this position."""
-    if _is_json(position) or position.source.name == OPTION:
+    if _is_json(position) or position.source.name == OVERRIDE_SOURCE:
         return ()
     insertion_point = replace(position, length=0)
     if position.before.rstrip().endswith(("{", "[")):
@@ -83,7 +83,7 @@ def replace_braces(group: MapNode, text: str) -> tuple[Edit, ...]:
     start = group.spot
     rest_of_line = start.source.lines[start.line - 1][start.column - 1 :].rstrip()
     is_complete_mapping = re.fullmatch(r"\{(?:[^{}#'\"]|\{[^{}#'\"]*\})*\}", rest_of_line)
-    if not is_complete_mapping or _is_json(start) or start.source.name == OPTION:
+    if not is_complete_mapping or _is_json(start) or start.source.name == OVERRIDE_SOURCE:
         return ()
     return (Edit(replace(start, length=len(rest_of_line)), text),)
 

@@ -18,16 +18,16 @@ from typing import Final, NamedTuple
 
 from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, Scalar
-from ipchain.scenario.reading.corrections import same_word
-from ipchain.scenario.reading.reader import NOTE_PREFIX, closed_list_of
+from ipchain.scenario.reading.corrections import find_equivalent_word
+from ipchain.scenario.reading.reader import NOTE_PREFIX, list_allowed_words
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
-from ipchain.suggestions import did_you_mean, find_synonym, nearest
+from ipchain.suggestions import did_you_mean, find_nearest_word, find_synonym
 
 _KEYS_NAMING_A_TYPE: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
 _KEYS_NAMING_A_VALUE: Final = frozenset({"is", "equals", "value", "party"})
 
 
-class Layout(NamedTuple):
+class GuessedLayout(NamedTuple):
     """The rearranged entry. The mistake is reported with `message` at the key `cause`."""
 
     entry: MapNode
@@ -42,19 +42,19 @@ def guess_key(text: str, free_keys: Collection[str], written_keys: Collection[st
     that ipchain does not model.
     """
     all_keys = [*free_keys, *written_keys]
-    guess = same_word(text, all_keys) or find_synonym(text, free_keys)
+    guess = find_equivalent_word(text, all_keys) or find_synonym(text, free_keys)
     if not guess and did_you_mean(text, all_keys).endswith("?"):
-        guess = nearest(text, all_keys)
+        guess = find_nearest_word(text, all_keys)
     return guess if guess is not None and guess in free_keys else ""
 
 
-def group_of(key: Key) -> Group | None:
+def find_subkey_group(key: Key) -> Group | None:
     """Find the declaration of the keys that can be nested below this key. None if it takes no fixed subkeys."""
     shape = key.shape.group if isinstance(key.shape, ByForm) else key.shape
     return shape if isinstance(shape, Group) else None
 
 
-def rearrange(node: MapNode, shape: Choice) -> Layout | None:
+def guess_layout(node: MapNode, shape: Choice) -> GuessedLayout | None:
     """Guess the layout of an entry. None if its keys are on the right levels, or nothing can be guessed."""
     unknown_entries = [entry for entry in node.entries if _is_unknown(entry, shape)]
     common_keys = [key.key for key in shape.common]
@@ -74,7 +74,7 @@ def rearrange(node: MapNode, shape: Choice) -> Layout | None:
     )
 
 
-def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> Layout | None:
+def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> GuessedLayout | None:
     """Rearrange an entry that has a result in place of its type key: `adopted: reform`."""
     if len(unknown_entries) != 1:
         return None
@@ -93,12 +93,12 @@ def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: C
 
     message = f"'{entry.key.text}' is a value of '{best.result}' under '{best.word}', not a key"
     rearranged = _replace_with_type(node, entry, best, subject=entry.value, result=entry.key)
-    return Layout(rearranged, entry.key, message)
+    return GuessedLayout(rearranged, entry.key, message)
 
 
-def _move_to_other_type(node: MapNode, type_entry: Entry, shape: Choice) -> Layout | None:
+def _move_to_other_type(node: MapNode, type_entry: Entry, shape: Choice) -> GuessedLayout | None:
     """Rearrange an entry whose details belong to another type key: `at_end: {motion: reform, status: adopted}`."""
-    group = group_of(shape.word(type_entry.key.text))
+    group = find_subkey_group(shape.word(type_entry.key.text))
     if group is None or not isinstance(type_entry.value, MapNode) or len(type_entry.value.entries) != 2:
         return None
 
@@ -110,7 +110,7 @@ def _move_to_other_type(node: MapNode, type_entry: Entry, shape: Choice) -> Layo
             if subject.key.text == candidate.subject or find_synonym(subject.key.text, [candidate.subject]):
                 message = f"'{subject.key.text}' belongs under '{candidate.word}', not under '{type_entry.key.text}'"
                 rearranged = _replace_with_type(node, type_entry, candidate, subject.value, result.value)
-                return Layout(rearranged, subject.key, message)
+                return GuessedLayout(rearranged, subject.key, message)
     return None
 
 
@@ -130,12 +130,12 @@ def _find_types_with_result(shape: Choice, result: str) -> list[_SubjectAndResul
     """Find the type keys that allow this result. The most specific, with the fewest allowed results, comes first."""
     candidates = []
     for type_key in shape.words:
-        group = group_of(type_key)
+        group = find_subkey_group(type_key)
         required_keys = [key for key in group.fields if key.required] if group else []
         if len(required_keys) != 2:
             continue
         subject_key, result_key = required_keys
-        allowed_results = closed_list_of(result_key)
+        allowed_results = list_allowed_words(result_key)
         if isinstance(subject_key.shape, Scalar) and result in allowed_results:
             candidates.append(_SubjectAndResult(type_key.key, subject_key.key, result_key.key, len(allowed_results)))
     return sorted(candidates, key=lambda candidate: candidate.choices)
@@ -154,10 +154,10 @@ def _replace_with_type(
 
 def _move_between_levels(
     node: MapNode, type_entry: Entry, unknown_entries: Sequence[Entry], shape: Choice
-) -> Layout | None:
+) -> GuessedLayout | None:
     """Move misplaced details down below the type key, and misplaced common keys up beside it."""
     type_key = shape.word(type_entry.key.text)
-    group = group_of(type_key)
+    group = find_subkey_group(type_key)
     is_empty = isinstance(type_entry.value, ScalarNode) and not type_entry.value.text
     if group is None or not (isinstance(type_entry.value, MapNode) or is_empty):
         return None
@@ -179,35 +179,39 @@ def _move_between_levels(
         if unknown_entries or not is_incomplete or not _takes_single_value(type_key):
             return None
         rearranged = _build_entry(node, shape, outer_entries, type_entry.key, details)
-        return Layout(rearranged, type_entry.key, f"'{type_key.key}' needs no keys for that")
+        return GuessedLayout(rearranged, type_entry.key, f"'{type_key.key}' needs no keys for that")
 
     misplaced_key = (moved_down or moved_up)[0].key
     preposition = "under" if moved_down else "beside"
     message = f"'{truncate(misplaced_key.text)}' belongs {preposition} '{type_key.key}'"
     inner_entries = [entry for entry in details if entry not in moved_up]
     rearranged = _build_entry(node, shape, [*outer_entries, *moved_up], type_entry.key, [*inner_entries, *moved_down])
-    return Layout(rearranged, misplaced_key, message)
+    return GuessedLayout(rearranged, misplaced_key, message)
 
 
 def _should_move_down(entry: Entry, free_details: Collection[str], free_common: Collection[str]) -> bool:
     """Return whether an unknown key beside the type key is one of its details."""
-    return _belongs_to(entry, free_details, rather_than=free_common) and not same_word(entry.key.text, free_common)
+    return _belongs_to(entry, free_details, rather_than=free_common) and not find_equivalent_word(
+        entry.key.text, free_common
+    )
 
 
 def _should_move_up(entry: Entry, free_details: Collection[str], free_common: Collection[str]) -> bool:
     """Return whether an unknown key below the type key is a common key that gives a time."""
-    if not is_time(entry) or not _belongs_to(entry, free_common, rather_than=()):
+    if not looks_like_time(entry) or not _belongs_to(entry, free_common, rather_than=()):
         return False
     return entry.key.text == "at" or not find_synonym(entry.key.text, free_details)
 
 
-def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> Layout | None:
+def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> GuessedLayout | None:
     """Rearrange a flat entry that gives its type as a value: `action: register`."""
     type_keys = [word.key for word in shape.words]
     for naming_entry in unknown_entries:
         if naming_entry.key.text not in _KEYS_NAMING_A_TYPE or not isinstance(naming_entry.value, ScalarNode):
             continue
-        type_key = same_word(naming_entry.value.text, type_keys) or find_synonym(naming_entry.value.text, type_keys)
+        type_key = find_equivalent_word(naming_entry.value.text, type_keys) or find_synonym(
+            naming_entry.value.text, type_keys
+        )
         if not type_key:
             continue
 
@@ -215,11 +219,13 @@ def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shap
         outer_entries, inner_entries = _split_levels(other_entries, shape, type_key)
         type_node = replace(naming_entry.value, text=type_key)
         message = f"'{type_key}' is written as a key, not as the value of '{naming_entry.key.text}'"
-        return Layout(_build_entry(node, shape, outer_entries, type_node, inner_entries), naming_entry.key, message)
+        return GuessedLayout(
+            _build_entry(node, shape, outer_entries, type_node, inner_entries), naming_entry.key, message
+        )
     return None
 
 
-def _nest_under_implied_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> Layout | None:
+def _nest_under_implied_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> GuessedLayout | None:
     """Rearrange an entry without a type key, if one of its keys is a detail of only one type: `owner`, of `at_end`."""
     type_keys = [word.key for word in shape.words]
     if any(find_synonym(entry.key.text, type_keys) for entry in unknown_entries):
@@ -238,12 +244,12 @@ def _nest_under_implied_type(node: MapNode, unknown_entries: Sequence[Entry], sh
         outer_entries, inner_entries = _split_levels(flat_entries, shape, type_key)
         type_node = replace(detail.key, text=type_key)
         message = f"'{detail.key.text}' belongs under '{type_key}'"
-        return Layout(_build_entry(node, shape, outer_entries, type_node, inner_entries), detail.key, message)
+        return GuessedLayout(_build_entry(node, shape, outer_entries, type_node, inner_entries), detail.key, message)
     return None
 
 
 def _has_subkey(key: Key, name: str) -> bool:
-    group = group_of(key)
+    group = find_subkey_group(key)
     return group is not None and group.field(name) is not None
 
 
@@ -265,7 +271,7 @@ def _flatten(detail: Entry) -> Sequence[Entry]:
 
 def _split_levels(entries: Sequence[Entry], shape: Choice, type_key: str) -> tuple[list[Entry], list[Entry]]:
     """Divide the keys of a flat entry into the common ones and the details of the type key."""
-    group = group_of(shape.word(type_key))
+    group = find_subkey_group(shape.word(type_key))
     common_keys = [key.key for key in shape.common]
     detail_keys = [key.key for key in group.fields] if group else []
 
@@ -287,14 +293,14 @@ def _split_levels(entries: Sequence[Entry], shape: Choice, type_key: str) -> tup
 def _belongs_to(entry: Entry, keys: Collection[str], *, rather_than: Collection[str]) -> bool:
     """Return whether the entry's key is one of `keys`, or a synonym of one of them that fits none of `rather_than`."""
     text = entry.key.text
-    if same_word(text, keys):
+    if find_equivalent_word(text, keys):
         return True
     synonym = find_synonym(text, keys)
     if not synonym:
         return False
-    if synonym == "at" and is_time(entry):
+    if synonym == "at" and looks_like_time(entry):
         return True
-    return not (same_word(text, rather_than) or find_synonym(text, rather_than))
+    return not (find_equivalent_word(text, rather_than) or find_synonym(text, rather_than))
 
 
 def _build_entry(
@@ -316,14 +322,14 @@ def _build_entry(
 
 
 def _takes_single_value(key: Key) -> bool:
-    return group_of(key) is None or (isinstance(key.shape, ByForm) and key.shape.single is not None)
+    return find_subkey_group(key) is None or (isinstance(key.shape, ByForm) and key.shape.single is not None)
 
 
 def _is_unknown(entry: Entry, shape: Group | Choice) -> bool:
     return shape.field(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
 
 
-def is_time(entry: Entry) -> bool:
+def looks_like_time(entry: Entry) -> bool:
     """Return whether the value looks like a time, such as `20 s`.
 
     The key alone does not tell: common keys such as `id` and `at` can also be meant as details.

@@ -18,17 +18,17 @@ PICOS_PER_MICRO: Final = 1_000_000
 COST_UNITS: Final = {"s": SECOND * PICOS_PER_MICRO, "ms": 1_000 * PICOS_PER_MICRO, "us": PICOS_PER_MICRO, "ns": 1_000}
 
 
-def cost_text(picos: int) -> str:
+def format_cpu_time(picos: int) -> str:
     """Format a processor time given in picoseconds: `25 us`, `0.8 ns`."""
     unit = next((unit for unit, size in COST_UNITS.items() if picos >= size), "ns")
-    return f"{decimal_text(Fraction(picos, COST_UNITS[unit]))} {unit}"
+    return f"{format_decimal(Fraction(picos, COST_UNITS[unit]))} {unit}"
 
 
 def format_duration(us: Micros) -> str:
     """Format a duration as `2 min 30 s`. Below a minute, use one decimal if that is exact: `1.5 s`."""
     needs_one_decimal = us % SECOND != 0 and us % (100 * MILLISECOND) == 0
     if SECOND <= us < MINUTE and needs_one_decimal:
-        return f"{decimal_text(Fraction(us, SECOND))} s"
+        return f"{format_decimal(Fraction(us, SECOND))} s"
 
     parts = []
     for unit_us, unit in _TIME_UNITS:
@@ -38,7 +38,7 @@ def format_duration(us: Micros) -> str:
     return " ".join(parts) or "0 s"
 
 
-def clock_text(us: Micros) -> str:
+def format_clock_time(us: Micros) -> str:
     """Format a time in a run as `2:30`, `1:02:30` or `0:00.040`. This is for display, not for scenario files."""
     seconds, remainder_us = divmod(us, SECOND)
     minutes, seconds = divmod(seconds, 60)
@@ -49,21 +49,21 @@ def clock_text(us: Micros) -> str:
     return f"{minutes}:{seconds:02d}{fraction}"
 
 
-def term_text(term: Term) -> str:
+def format_legal_term(term: Term) -> str:
     """Format a legal term: `1 year 6 months`."""
     parts = ((term.years, "year"), (term.months, "month"), (term.days, "day"))
     return " ".join(format_count(count, unit) for count, unit in parts if count) or "0 days"
 
 
-def share_text(share: Fraction) -> str:
+def format_exact_share(share: Fraction) -> str:
     """Format a share as a percentage if three decimals are exact, or else as a fraction: `75 %`, `2/3`."""
     percent = share * 100
     if 1000 % percent.denominator == 0:
-        return f"{decimal_text(percent)} %"
+        return f"{format_decimal(percent)} %"
     return f"{share.numerator}/{share.denominator}"
 
 
-def rate_text(rate: Fraction) -> str:
+def format_exact_rate(rate: Fraction) -> str:
     """Format a rate per second in the shortest unit of time that gives a whole number: `20 / min`.
 
     If no unit up to a year does, use the shortest that gives finite decimals, or else seconds.
@@ -72,21 +72,21 @@ def rate_text(rate: Fraction) -> str:
     whole_counts = [(count, unit) for count, unit in candidates if count.denominator == 1]
     finite_counts = [(count, unit) for count, unit in candidates if _has_finite_decimals(count)]
     count, unit = (whole_counts or finite_counts or [(rate, "s")])[0]
-    return f"{decimal_text(count)} / {unit}"
+    return f"{format_decimal(count)} / {unit}"
 
 
-def size_text(size: Fraction) -> str:
+def format_exact_size(size: Fraction) -> str:
     """Format a size in bytes: `2000 B`, or `1.5 GB` if three decimals of a large unit are exact."""
     for unit_bytes, unit in LARGE_SIZES:
         if size >= unit_bytes and size * 1_000 % unit_bytes == 0:
-            return f"{decimal_text(size / unit_bytes)} {unit}"
-    return f"{decimal_text(size)} B"
+            return f"{format_decimal(size / unit_bytes)} {unit}"
+    return f"{format_decimal(size)} B"
 
 
-def decimal_text(value: Fraction) -> str:
+def format_decimal(value: Fraction) -> str:
     """Format a number in decimal notation, truncated after 18 decimals, or after six if they never end."""
     if value < 0:
-        return f"-{decimal_text(-value)}"
+        return f"-{format_decimal(-value)}"
     if value.denominator == 1:
         return str(value.numerator)
 
@@ -100,12 +100,12 @@ def decimal_text(value: Fraction) -> str:
     return f"{digits[:-decimals]}.{digits[-decimals:]}".rstrip("0")
 
 
-def joined(words: Sequence[str]) -> str:
+def join_with_and(words: Sequence[str]) -> str:
     """Join words as in an English sentence: `a, b and c`."""
     return f"{', '.join(words[:-1])} and {words[-1]}" if len(words) > 1 else "".join(words)
 
 
-def number_word(count: int) -> str:
+def spell_count(count: int) -> str:
     """Spell out a count up to twelve, with `no` for zero. Write larger counts in digits."""
     words = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"]
     return words[count] if count < len(words) else str(count)

@@ -15,8 +15,8 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import Final
 
-from ipchain.problems import MOST_PROBLEMS, Edit, InvalidValue, Position, truncate
-from ipchain.scenario.data.offices import is_office_code, offices_called
+from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, InvalidValue, Position, truncate
+from ipchain.scenario.data.offices import find_offices_by_name, is_office_code
 from ipchain.scenario.reading.binding import (
     ByForm,
     Choice,
@@ -29,7 +29,7 @@ from ipchain.scenario.reading.binding import (
     Shape,
     Variants,
 )
-from ipchain.scenario.reading.corrections import VARIANTS, corrected, same_word
+from ipchain.scenario.reading.corrections import VARIANTS, apply_corrections, find_equivalent_word
 from ipchain.scenario.reading.edits import (
     insert_before,
     insert_key,
@@ -39,20 +39,20 @@ from ipchain.scenario.reading.edits import (
     replace_item,
     replace_scalar,
 )
-from ipchain.scenario.reading.entry_layout import group_of, guess_key, is_time, rearrange
+from ipchain.scenario.reading.entry_layout import find_subkey_group, guess_key, guess_layout, looks_like_time
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX, describe_wrong_form, find_cut_text
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.steps import STEP
 from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP
-from ipchain.scenario.settings import data_of
+from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.writing import Data, one_line
+from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 from ipchain.suggestions import find_synonym
 
-_MAX_GUESSES: Final = 5 * MOST_PROBLEMS
+_MAX_GUESSES: Final = 5 * MAX_PROBLEMS_SHOWN
 """Each guess is compared with every known key, which is too slow for thousands of errors."""
 
 _NAME_SHAPES: Final = (Scalar("party"), Scalar("right"), Scalar("new-right"))
@@ -60,20 +60,20 @@ _QUANTITY_KINDS: Final = frozenset({"share", "duration", "rate", "size", "speed"
 """Scalar kinds that can be recognised by their unit or notation."""
 
 
-def with_guesses(top: MapNode, report: ProblemReport) -> Node:
+def apply_guesses(top: MapNode, report: ProblemReport) -> Node:
     """Report each guess, and return the tree with the guesses applied. A tree that needs none is returned as it is."""
     guess_report = ProblemReport()
     guesser = _Guesser(guess_report)
     tree: Node = guesser.guess_sections(top)
     if guess_report.problems:
-        tree = corrected(tree, report)
+        tree = apply_corrections(tree, report)
     assert isinstance(tree, MapNode), tree
 
     tree = guesser.guess_below_sections(tree)
     if not guess_report.problems:
         return top
     report.problems.extend(guess_report.problems)
-    return corrected(tree, report)
+    return apply_corrections(tree, report)
 
 
 class _Guesser:
@@ -161,7 +161,7 @@ class _Guesser:
         if not node.text:
             return node
         if shape is PARTIES:
-            names: list[Data] = [name.strip() for name in re.split(r",| and ", node.text)]
+            names: list[YamlData] = [name.strip() for name in re.split(r",| and ", node.text)]
             return self._correct_form(node, label, PARTIES, names)
         if shape is PARTY:
             party_key = "home" if _names_an_office(node.text) else "name"
@@ -187,9 +187,9 @@ class _Guesser:
             return not isinstance(SCALARS[scalar_shape.kind].read(value.text), InvalidValue)
         return isinstance(scalar_shape, Scalar | OneOf) and self._is_typical(value, scalar_shape)
 
-    def _correct_form(self, node: ScalarNode, label: str, shape: Shape, replacement: Data) -> Node:
+    def _correct_form(self, node: ScalarNode, label: str, shape: Shape, replacement: YamlData) -> Node:
         """Report a scalar that must be a list or a mapping, and return the node of its replacement."""
-        text = one_line(replacement)
+        text = format_inline_yaml(replacement)
         edits = [Edit(node.spot, text)] if is_editable(node) else []
         message = describe_wrong_form(node, label, shape)
         self._report.add("E206", node.spot, message, f"write '{truncate(text)}'", edits=edits)
@@ -201,11 +201,11 @@ class _Guesser:
         is_reference = shape.kind in {"right", "step", "fault"} and node.text in self._invalid_ids
         if not is_definition and not is_reference:
             return node
-        error = values.name(node.text)
+        error = values.parse_name(node.text)
         if not isinstance(error, InvalidValue) or not node.text.isascii():
             return node
         corrected_id = values.hyphenate(node.text)
-        if isinstance(values.name(corrected_id), InvalidValue):
+        if isinstance(values.parse_name(corrected_id), InvalidValue):
             return node
 
         self._invalid_ids.add(node.text)
@@ -217,7 +217,7 @@ class _Guesser:
         """Report a single list item that lacks its hyphen, and return it as a list."""
         with self._suppress_problems():
             item = self._guess_value(node, item_shape, label, node.spot)
-        text = one_line(data_of(item))
+        text = format_inline_yaml(strip_positions(item))
         edits = replace_block(node, f"- {text}") or replace_braces(node, f"[{text}]")
         message = describe_wrong_form(node, label, ListOf(item_shape))
         self._report.add("E206", node.spot, message, "write a list, with '- ' before each entry", edits=edits)
@@ -283,7 +283,7 @@ class _Guesser:
             case ScalarNode(), Group(fields=(only_key,)):
                 return self._is_typical(value, only_key.shape)
             case ScalarNode(text=text), OneOf(words=words):
-                return bool(same_word(text, words))
+                return bool(find_equivalent_word(text, words))
             case ScalarNode(text=text), Scalar(kind="office"):
                 return _names_an_office(text)
             case ScalarNode(text=text), Scalar(kind="party"):
@@ -304,13 +304,13 @@ class _Guesser:
 
             subject = f"a {shape.name}" if shape is TOP else f"'{label}'"
             message = f"{subject} needs the key '{key.key}': {key.meaning}"
-            text = one_line(value)
+            text = format_inline_yaml(value)
             note = f"write '{key.key}: {truncate(text)}'"
             self._report.add("E203", position, message, note, edits=insert_key(node, key.key, text))
             added_entries.append(Entry(ScalarNode(position, key.key), _build_node(value, position)))
         return MapNode(node.spot, (*node.entries, *added_entries))
 
-    def _propose_value(self, key: Key, node: MapNode, shape: Group) -> Data:
+    def _propose_value(self, key: Key, node: MapNode, shape: Group) -> YamlData:
         """Propose a value for a missing key. Empty if the file suggests none."""
         if shape is TOP:
             return {"ipchain": "1", "title": "My scenario"}.get(key.key, "")
@@ -340,10 +340,10 @@ class _Guesser:
 
     def _guess_choice(self, node: MapNode, shape: Choice) -> MapNode:
         """Correct a step, fault or expectation: its layout as a whole, or else its unknown keys one by one."""
-        if layout := rearrange(node, shape):
+        if layout := guess_layout(node, shape):
             with self._suppress_problems():
                 rearranged = self._guess_values(layout.entry, shape)
-            text = one_line(data_of(rearranged))
+            text = format_inline_yaml(strip_positions(rearranged))
             edits = replace_item(node, text)
             note = "" if edits else f"write '{truncate(text, 200)}'"
             self._report.add("E202", layout.cause.spot, layout.message, note, edits=edits)
@@ -352,7 +352,7 @@ class _Guesser:
         article = "an" if shape.name[0] in "aeiou" else "a"
         for entry in _find_unknown_entries(node, shape)[:_MAX_GUESSES]:
             candidates = shape.common if _find_type_key(node, shape) else (*shape.words, *shape.common)
-            if not is_time(entry):
+            if not looks_like_time(entry):
                 candidates = tuple(key for key in candidates if key.key != "until")  # `restart: US` gives no time
             guess = guess_key(entry.key.text, _list_free_keys(node, candidates), _list_written_keys(node, shape))
             if guess and self._can_take(shape.field(guess), entry.value):
@@ -372,11 +372,11 @@ class _Guesser:
 
     def _set_aside_if_fault(self, item: Node) -> bool:
         """Return whether an item under `steps` is really a fault, and if so remember it for a later error."""
-        if not isinstance(item, MapNode) or _find_type_key(item, STEP) or rearrange(item, STEP):
+        if not isinstance(item, MapNode) or _find_type_key(item, STEP) or guess_layout(item, STEP):
             return False
         actions = [word.key for word in STEP.words]
         could_be_step = any(guess_key(entry.key.text, actions) for entry in _find_unknown_entries(item, STEP))
-        if could_be_step and not _find_type_key(item, FAULT) and not rearrange(item, FAULT):
+        if could_be_step and not _find_type_key(item, FAULT) and not guess_layout(item, FAULT):
             return False
 
         with self._suppress_problems():
@@ -389,7 +389,9 @@ class _Guesser:
 
     def _report_fault_among_steps(self, top: MapNode, fault: MapNode, fault_type: str) -> None:
         """Report a fault under `steps`, with edits that move it. All such errors share one insertion under `faults`."""
-        lines = [one_line(data_of(misplaced_fault)) for misplaced_fault, _ in self._faults_among_steps]
+        lines = [
+            format_inline_yaml(strip_positions(misplaced_fault)) for misplaced_fault, _ in self._faults_among_steps
+        ]
         insertion = _insert_faults(top, lines)
         deletion = replace_item(fault, "")
         edits = (*deletion, *insertion) if deletion and insertion else ()
@@ -419,14 +421,14 @@ def _find_unknown_entries(node: MapNode, shape: Group | Choice) -> list[Entry]:
     for previous_entry, entry in zip((None, *node.entries), node.entries, strict=False):
         if shape.field(entry.key.text) is not None or entry.key.text.startswith(NOTE_PREFIX):
             continue
-        if not find_cut_text(previous_entry, entry, shape) and not values.damaged(entry.key.text):
+        if not find_cut_text(previous_entry, entry, shape) and not values.check_typography(entry.key.text):
             unknown_entries.append(entry)
     return unknown_entries
 
 
 def _looks_like_one_item(node: MapNode, shape: Group | Choice) -> bool:
     """Return whether a mapping is one list item, and not several by name, as in `{first: {...}, second: {...}}`."""
-    if isinstance(shape, Choice) and rearrange(node, shape) is not None:
+    if isinstance(shape, Choice) and guess_layout(node, shape) is not None:
         return True
     return any(shape.field(entry.key.text) for entry in node.entries)
 
@@ -440,9 +442,9 @@ def _find_type_key(node: MapNode, shape: Choice) -> str:
 def _find_setting(text: str) -> tuple[str, str] | None:
     """Find the section and the key of a setting that is written at the top level, such as `latency`."""
     for section in TOP.fields:
-        group = group_of(section) if section.key in {"network", "consensus", "governance"} else None
+        group = find_subkey_group(section) if section.key in {"network", "consensus", "governance"} else None
         keys = [key.key for key in group.fields] if group else []
-        if setting := same_word(text, keys) or find_synonym(text, keys):
+        if setting := find_equivalent_word(text, keys) or find_synonym(text, keys):
             return section.key, setting
     return None
 
@@ -458,7 +460,7 @@ def _list_written_keys(node: MapNode, shape: Group | Choice) -> list[str]:
 
 
 def _names_an_office(text: str) -> bool:
-    return is_office_code(text) or len(offices_called(text)) == 1
+    return is_office_code(text) or len(find_offices_by_name(text)) == 1
 
 
 def _rename_key(node: MapNode, old_entry: Entry, new_key: str) -> MapNode:
@@ -471,7 +473,7 @@ def _get_text(node: Node, key: str) -> str:
     return value.text if isinstance(value, ScalarNode) else ""
 
 
-def _build_node(value: Data, position: Position) -> Node:
+def _build_node(value: YamlData, position: Position) -> Node:
     """Convert plain data to a tree whose nodes all have this position."""
     if isinstance(value, str):
         return ScalarNode(position, value)

@@ -10,17 +10,17 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
-from ipchain.problems import IGNORED, OPTION, Position, Source, truncate
+from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Source, truncate
 from ipchain.scenario.reading.binding import Group
-from ipchain.scenario.reading.corrections import find_entry, same_word
+from ipchain.scenario.reading.corrections import find_entry, find_equivalent_word
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.scenario.reading.party_lists import with_expanded_parties
+from ipchain.scenario.reading.party_lists import expand_parties_in_file
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_WORDS
 from ipchain.scenario.sections.governance import GOVERNANCE
-from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, tree_and_problems
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, parse_tree
 
-ONLY_OF_THE_FILE = frozenset({"extends"})
+UNMERGED_KEYS = frozenset({"extends"})
 
 _SECTIONS_WITH_MODEL: Final[Mapping[str, Group]] = {"consensus": CONSENSUS, "governance": GOVERNANCE}
 
@@ -28,15 +28,15 @@ _SECTIONS_WITH_MODEL: Final[Mapping[str, Group]] = {"consensus": CONSENSUS, "gov
 # ---- `extends` ----------------------------------------------------------------------------------
 
 
-def extended(base: MapNode, derived: MapNode, report: ProblemReport | None = None) -> MapNode:
+def merge_over_base(base: MapNode, derived: MapNode, report: ProblemReport | None = None) -> MapNode:
     """Merge a file over the base file that it extends.
 
     Mappings are merged by key, and lists by id if all the derived file's entries have one. Other values are replaced.
     """
     report = report or ProblemReport()
-    entries = tuple(entry for entry in derived.entries if entry.key.text not in ONLY_OF_THE_FILE)
-    derived = with_expanded_parties(MapNode(derived.spot, entries), report)
-    base = with_expanded_parties(base, report)
+    entries = tuple(entry for entry in derived.entries if entry.key.text not in UNMERGED_KEYS)
+    derived = expand_parties_in_file(MapNode(derived.spot, entries), report)
+    base = expand_parties_in_file(base, report)
 
     if derived.entry("ask"):
         # Merging two questions by key would give one question of two kinds.
@@ -99,8 +99,8 @@ def _replace_question(tree: MapNode, report: ProblemReport) -> MapNode:
         return tree
     tree = _remove_key(tree, "ask")
     questions = _list_items(ask.value)
-    if len(questions) > 1 or ask.value.spot.source.name == OPTION:
-        report.add(IGNORED, ask.key.spot, "nothing under 'ask' is asked: 'answers' now gives the question")
+    if len(questions) > 1 or ask.value.spot.source.name == OVERRIDE_SOURCE:
+        report.add(IGNORED_OPTION_CODE, ask.key.spot, "nothing under 'ask' is asked: 'answers' now gives the question")
 
     group = answers.value
     if not isinstance(group, MapNode):
@@ -111,13 +111,13 @@ def _replace_question(tree: MapNode, report: ProblemReport) -> MapNode:
         central = group.get("central")
         if key != "central":
             message = f"the change '{truncate(change.text)}' is not run: 'answers' replaces its question"
-            report.add(IGNORED, change.spot, message, "", "To keep it, write the new question under 'ask'.")
+            report.add(IGNORED_OPTION_CODE, change.spot, message, "", "To keep it, write the new question under 'ask'.")
         elif central is None:
             central_entry = Entry(ScalarNode(change.spot, "central"), replace(change, text=office))
             group = MapNode(group.spot, (*group.entries, central_entry))
         elif isinstance(central, ScalarNode) and central.text != office:
             message = f"the change '{truncate(change.text)}' is not run: 'answers' names another central database"
-            report.add(IGNORED, change.spot, message)
+            report.add(IGNORED_OPTION_CODE, change.spot, message)
     return _replace_entry(tree, answers, Entry(answers.key, group))
 
 
@@ -132,7 +132,7 @@ def _list_changes(question: Node) -> list[ScalarNode]:
 # ---- `--set` ------------------------------------------------------------------------------------
 
 
-def overridden(tree: Node, overrides: tuple[str, ...], report: ProblemReport) -> Node:
+def apply_overrides(tree: Node, overrides: tuple[str, ...], report: ProblemReport) -> Node:
     """Apply overrides of the form `path=value` in order. Invalid ones are reported and skipped."""
     for override in overrides:
         tree = _apply_override(tree, override, report)
@@ -140,7 +140,7 @@ def overridden(tree: Node, overrides: tuple[str, ...], report: ProblemReport) ->
 
 
 def _apply_override(tree: Node, override: str, report: ProblemReport) -> Node:
-    source = Source(OPTION, (override,))
+    source = Source(OVERRIDE_SOURCE, (override,))
     path, equals_sign, value_text = override.partition("=")
     keys = path.strip().split(".")
     path_position = Position(source, 1, 1, len(path))
@@ -158,7 +158,7 @@ def _apply_override(tree: Node, override: str, report: ProblemReport) -> Node:
         return tree
 
     if keys[0] == "parties" and len(keys) > 1 and isinstance(tree, MapNode):
-        tree = with_expanded_parties(tree, report)
+        tree = expand_parties_in_file(tree, report)
     for full_path in _expand_path(tree, keys):
         tree = _set_at_path(tree, full_path, value, path_position, report)
         tree = _clean_up_model_change(tree, full_path, value, path_position, report)
@@ -193,7 +193,7 @@ def _parse_value(text: str, source: Source, offset: int, report: ProblemReport) 
         report.add("E206", Position(source, 1, 1, offset), "the override has no value", "write it like 'seed=7'")
         return None
 
-    node, problems = tree_and_problems(text, OPTION)
+    node, problems = parse_tree(text, OVERRIDE_SOURCE)
     for problem in problems:
         report.problems.append(replace(problem, spot=_shift_position(problem.spot, source, offset)))
     if node is None or problems:
@@ -271,15 +271,17 @@ def _drop_foreign_settings(parent: Node, section_key: str, model: Node, report: 
     section = parent.entry(section_key)
     if section is None or not isinstance(section.value, MapNode):
         return parent
-    if section_key == "consensus" and not same_word(model.text, MODEL_WORDS.words):
+    if section_key == "consensus" and not find_equivalent_word(model.text, MODEL_WORDS.words):
         return parent
 
     fields = _SECTIONS_WITH_MODEL[section_key].fields
-    foreign_keys = {field.key for field in fields if field.models and not same_word(model.text, field.models)}
+    foreign_keys = {
+        field.key for field in fields if field.models and not find_equivalent_word(model.text, field.models)
+    }
     for entry in section.value.entries:
-        if entry.key.text in foreign_keys and entry.value.spot.source.name == OPTION:
+        if entry.key.text in foreign_keys and entry.value.spot.source.name == OVERRIDE_SOURCE:
             message = f"'{section_key}.{entry.key.text}' has no effect: {truncate(model.text)} has no such setting"
-            report.add(IGNORED, entry.value.spot, message)
+            report.add(IGNORED_OPTION_CODE, entry.value.spot, message)
 
     remaining_entries = tuple(entry for entry in section.value.entries if entry.key.text not in foreign_keys)
     return _replace_entry(parent, section, Entry(section.key, MapNode(section.value.spot, remaining_entries)))

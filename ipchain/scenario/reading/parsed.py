@@ -15,7 +15,7 @@ from ipchain.problems import Edit, InvalidValue, Position, Problem
 from ipchain.scenario.yaml.tree import ScalarNode
 from ipchain.structs import replaceable
 
-Wanted = TypeVar("Wanted")
+ValueT = TypeVar("ValueT")
 
 _SUGGESTED_WORD: Final = re.compile(r"did you mean '([\w.-]+)'\?")
 _SUGGESTED_VALUE: Final = re.compile(r"write '([\w+][\w ./%-]*)'")
@@ -60,7 +60,7 @@ class ParsedMapping(Struct, frozen=True):
     fields: Mapping[str, "Value"] = {}
     word: str = ""
 
-    def get(self, key: str, kind: type[Wanted]) -> Wanted | None:
+    def get(self, key: str, kind: type[ValueT]) -> ValueT | None:
         """Return the scalar value of a key, or None if it is absent or not of this Python type."""
         field = self.fields.get(key)
         return field.value if isinstance(field, Leaf) and isinstance(field.value, kind) else None
@@ -86,7 +86,7 @@ class ParsedMapping(Struct, frozen=True):
         """Return the mappings in the list under a key."""
         return [item for item in self.items(key) if isinstance(item, ParsedMapping)]
 
-    def values(self, key: str, kind: type[Wanted]) -> tuple[Wanted, ...]:
+    def values(self, key: str, kind: type[ValueT]) -> tuple[ValueT, ...]:
         """Return the scalar values of this Python type in the list under a key."""
         return tuple(item.value for item in self.items(key) if isinstance(item, Leaf) and isinstance(item.value, kind))
 
@@ -94,7 +94,7 @@ class ParsedMapping(Struct, frozen=True):
         """Return whether every written key has a valid value."""
         return set(self.key_positions) <= set(self.fields)
 
-    def position_of(self, key: str) -> Position:
+    def locate_key(self, key: str) -> Position:
         """Return the position of a key, or that of the mapping if the key is not written."""
         return self.key_positions.get(key, self.spot)
 
@@ -102,17 +102,17 @@ class ParsedMapping(Struct, frozen=True):
 Value = Leaf | ParsedList | ParsedMapping
 
 
-def leaves(value: Value) -> Iterator[Leaf]:
+def iter_leaves(value: Value) -> Iterator[Leaf]:
     """Yield all scalars in a value, at any depth, in file order."""
     match value:
         case Leaf():
             yield value
         case ParsedList():
             for item in value.items:
-                yield from leaves(item)
+                yield from iter_leaves(item)
         case ParsedMapping():
             for field in value.fields.values():
-                yield from leaves(field)
+                yield from iter_leaves(field)
         case _:
             assert_never(value)
 

@@ -16,7 +16,7 @@ from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
 
-def with_expanded_parties(top: MapNode, report: ProblemReport) -> MapNode:
+def expand_parties_in_file(top: MapNode, report: ProblemReport) -> MapNode:
     """Expand the parties of a whole file, so that `--set` or an extending file can refer to one by id."""
     entries = (
         Entry(entry.key, expand_parties(entry.value, report)) if entry.key.text == "parties" else entry
@@ -92,4 +92,4 @@ def _ensure_valid_id(party: Entry, used_ids: Collection[str]) -> Entry:
 
 
 def _is_valid_id(text: str) -> bool:
-    return isinstance(values.name(text), str)
+    return isinstance(values.parse_name(text), str)

@@ -12,7 +12,7 @@ from typing import Final, assert_never
 
 from ipchain.problems import InvalidValue, Position, truncate
 from ipchain.scenario.reading.binding import (
-    MOST_LISTED,
+    MAX_LISTED_WORDS,
     TRIAL,
     ByForm,
     Choice,
@@ -30,14 +30,14 @@ from ipchain.scenario.reading.edits import insert_key
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, PluginNode, ProblemReport, Value
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.values import damaged
+from ipchain.scenario.yaml.values import check_typography
 from ipchain.scenario.yaml.writing import format_inline_list
 from ipchain.suggestions import did_you_mean, format_short_list
 
 NOTE_PREFIX: Final = "x-"
 """The prefix of keys that hold the author's own notes. They are allowed anywhere."""
 
-NOT_VARIED: Final = frozenset(
+KEYS_WITHOUT_VARIANTS: Final = frozenset(
     {"ipchain", "title", "ask", "language", "extends", "plugins", "seed", "variants", "compare", "measure", "budget"}
 )
 """Top-level keys that cannot vary in a comparison: they describe the whole file, or the comparison itself."""
@@ -49,22 +49,24 @@ _UNAVAILABLE_KEY_CODES: Final = {"step": "E691", "expectation": "E693"}
 """The error code for a key that is not available yet, by the name of its `Choice`."""
 
 
-def read(tree: Node, top: Group, report: ProblemReport) -> ParsedMapping | None:
+def read_typed_values(tree: Node, top: Group, report: ProblemReport) -> ParsedMapping | None:
     """Read a whole file, whose top-level keys `top` declares. Return None if the file is not a mapping."""
     if not isinstance(tree, MapNode):
         report.add("E206", tree.spot, f"a {top.name} is a group of keys", "begin with 'ipchain: 1'")
         return None
     start = Position(tree.spot.source, tree.spot.line, tree.spot.column)
-    value = Reader(report, top).value(tree, top, f"a {top.name}", start)
+    value = TreeReader(report, top).value(tree, top, f"a {top.name}", start)
     return value if isinstance(value, ParsedMapping) else None
 
 
-def trial_of(top: Group) -> Group:
+def build_trial_shape(top: Group) -> Group:
     """Build the shape of a variant on the axis `trial`, which may set any top-level key that can vary."""
-    return Group(TRIAL, tuple(replace(key, required=False) for key in top.fields if key.key not in NOT_VARIED))
+    return Group(
+        TRIAL, tuple(replace(key, required=False) for key in top.fields if key.key not in KEYS_WITHOUT_VARIANTS)
+    )
 
 
-class Reader:
+class TreeReader:
     """Reads the nodes of one tree and adds their problems to a report. `top` declares the file's top-level keys."""
 
     def __init__(self, report: ProblemReport, top: Group) -> None:
@@ -109,7 +111,7 @@ class Reader:
             return None
 
         # Only free text may contain typographic characters, such as the curly quotes of a word processor.
-        if not _is_prose(shape) and (damage := damaged(node.text)):
+        if not _is_prose(shape) and (damage := check_typography(node.text)):
             quote_width = 1 if node.quoted else 0
             invalid = InvalidValue(damage.code, damage.message, damage.note, start=damage.start + quote_width, length=1)
             self._report.add_invalid(invalid, node.spot)
@@ -128,7 +130,7 @@ class Reader:
         if node.text not in shape.words:
             note = shape.remedies.get(node.text.lower()) or did_you_mean(node.text, shape.words)
             advice = f"Known here: {format_short_list(shape.words)}."
-            if len(shape.words) > MOST_LISTED:
+            if len(shape.words) > MAX_LISTED_WORDS:
                 advice += f" All of them: ipchain explain '{shape.noun}'."
             message = f"'{truncate(node.text)}' is not {_add_article(shape.noun)}"
             self._report.add(shape.code, node.spot, message, note, advice)
@@ -328,11 +330,11 @@ class Reader:
             if key.startswith(NOTE_PREFIX):
                 continue
 
-            declaration = Key(TRIAL, trial_of(self._top), "") if key == TRIAL else self._top.field(key)
+            declaration = Key(TRIAL, build_trial_shape(self._top), "") if key == TRIAL else self._top.field(key)
             if declaration is None:
                 self._report_unknown_key(entry.key, self._top, label)
                 continue
-            if key in NOT_VARIED:
+            if key in KEYS_WITHOUT_VARIANTS:
                 message = f"'{key}' belongs to the whole comparison and cannot vary"
                 self._report.add("E209", entry.key.spot, message, "take it away")
                 continue
@@ -347,7 +349,7 @@ class Reader:
     # ---- reporting -------------------------------------------------------------------------------
 
     def _report_unknown_key(self, key: ScalarNode, shape: Group | Choice, label: str) -> None:
-        if damage := damaged(key.text):
+        if damage := check_typography(key.text):
             self._report.add_invalid(damage, key.spot)
             return
 
@@ -418,7 +420,7 @@ class Reader:
 # ---- nodes and shapes ---------------------------------------------------------------------------
 
 
-def closed_list_of(key: Key) -> list[str]:
+def list_allowed_words(key: Key) -> list[str]:
     """List the available words that a key takes as its scalar value. Empty if it has no closed list."""
     shape = key.shape.single if isinstance(key.shape, ByForm) else key.shape
     if not isinstance(shape, OneOf):
@@ -476,7 +478,7 @@ def find_cut_text(previous_entry: Entry | None, entry: Entry, shape: Group | Cho
     text_after_key = position.source.lines[position.line - 1][position.column - 1 + position.length :]
     if not is_prose or text_after_key.startswith(":"):
         return ""
-    if first_part.quoted or damaged(entry.key.text) or first_part.spot.line != position.line:
+    if first_part.quoted or check_typography(entry.key.text) or first_part.spot.line != position.line:
         return ""
     return f"{first_part.text}, {entry.key.text}"
 
@@ -570,7 +572,7 @@ def _describe_type_keys(shape: Choice) -> str:
 
 def _describe_allowed_words(key: Key) -> tuple[str, ...]:
     """Return a sentence that lists the words that a key takes, or no sentence if it has no closed list."""
-    words = closed_list_of(key)
+    words = list_allowed_words(key)
     return (f"'{key.key}' is one of {format_short_list(words)}.",) if words else ()
 
 

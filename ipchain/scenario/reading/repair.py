@@ -10,12 +10,12 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from ipchain.problems import Edit, Position, Problem, Source
-from ipchain.scenario.reading.corrections import corrected
+from ipchain.scenario.reading.corrections import apply_corrections
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.scenario.reading.reader import read
+from ipchain.scenario.reading.reader import read_typed_values
 from ipchain.scenario.sections.top_level import TOP
-from ipchain.scenario.yaml.guard import encoding_of
-from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, scenario_tree
+from ipchain.scenario.yaml.guard import detect_encoding
+from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, parse_scenario_tree
 
 _TAB_WIDTHS: Final = (2, 4, 6, 8)
 _MAX_QUOTE_PASSES: Final = 20
@@ -39,7 +39,7 @@ _KEY_WITH_TEXT: Final = re.compile(r"[\w-]+: +[^\s#\[{]")
 _Parse = Callable[[bytes], tuple[Node | None, tuple[Problem, ...]]]
 
 
-class Repaired(NamedTuple):
+class RepairedTree(NamedTuple):
     """A file's tree, the problems that remain, and those that were repaired.
 
     `is_certain` is False if tabs of another width give another tree that is just as valid.
@@ -51,9 +51,9 @@ class Repaired(NamedTuple):
     is_certain: bool = True
 
 
-def repaired_tree(raw: bytes, name: str, *, allow_large: bool) -> Repaired:
+def parse_with_repairs(raw: bytes, name: str, *, allow_large: bool) -> RepairedTree:
     """Parse a scenario file, repairing it where needed. A tab remains an error, but the rest of the file is read."""
-    parse = partial(scenario_tree, name=name, allow_large=allow_large)
+    parse = partial(parse_scenario_tree, name=name, allow_large=allow_large)
     result = _parse_with_plain_characters(raw, parse)
     if result.tree is not None or result.problems[0].code != "E109":
         return result
@@ -88,16 +88,16 @@ def _expand_tabs(lines: Sequence[str], width: int) -> str:
     return "\n".join(expanded_lines)
 
 
-def _rank_attempt(attempt: Repaired) -> tuple[int, int]:
+def _rank_attempt(attempt: RepairedTree) -> tuple[int, int]:
     """Rank lowest the tree with the fewest errors, or else the attempt whose syntax error is furthest down."""
     if attempt.tree is None:
         return 1, -attempt.problems[-1].line
     return 0, len(_list_errors(attempt))
 
 
-def _parse_with_plain_characters(raw: bytes, parse: _Parse) -> Repaired:
+def _parse_with_plain_characters(raw: bytes, parse: _Parse) -> RepairedTree:
     """Parse a file, undoing what a word processor did to line starts and quotes. A valid file is not changed."""
-    result = Repaired(*parse(raw))
+    result = RepairedTree(*parse(raw))
     source = _get_source(result)
     # Text that is too large, is unreadable or has tabs was not parsed at all.
     was_parsed = not any(problem.code in {"E107", "E108", "E109"} for problem in result.problems)
@@ -106,7 +106,7 @@ def _parse_with_plain_characters(raw: bytes, parse: _Parse) -> Repaired:
     if repairs and _list_errors(result):
         tree, problems = parse(_encode_lines(_apply_edits(source.lines, repairs)))
         advice = (f"{len(repairs):,} lines begin with such characters.",) if len(repairs) > 1 else ()
-        result = Repaired(tree, problems, repairs=(replace(repairs[0], advice=advice),))
+        result = RepairedTree(tree, problems, repairs=(replace(repairs[0], advice=advice),))
     return _straighten_quotes(result, parse)
 
 
@@ -151,7 +151,7 @@ def _replace_odd_spaces(text: str) -> str:
     return text.translate(str.maketrans(_ODD_SPACES))
 
 
-def _straighten_quotes(result: Repaired, parse: _Parse) -> Repaired:
+def _straighten_quotes(result: RepairedTree, parse: _Parse) -> RepairedTree:
     """Straighten the quotes on lines where curly ones cause an error. In valid free text they are part of the text."""
     source = _get_source(result)
     for _ in range(_MAX_QUOTE_PASSES):
@@ -165,7 +165,7 @@ def _straighten_quotes(result: Repaired, parse: _Parse) -> Repaired:
 
         source = replace(source, lines=_apply_edits(source.lines, repairs))
         tree, problems = parse(_encode_lines(source.lines))
-        result = Repaired(tree, problems, repairs=(*result.repairs, *repairs))
+        result = RepairedTree(tree, problems, repairs=(*result.repairs, *repairs))
     return result
 
 
@@ -187,20 +187,20 @@ def _find_curly_quotes(source: Source) -> Iterable[Problem]:
             yield Problem("W607", position, message, note, edits=(Edit(position, straightened),))
 
 
-def _list_errors(result: Repaired) -> list[Problem]:
+def _list_errors(result: RepairedTree) -> list[Problem]:
     """List the syntax errors, and the errors from validating the tree against the format."""
     report = ProblemReport(list(result.problems))
     if result.tree is not None:
-        read(corrected(result.tree, report), TOP, report)
+        read_typed_values(apply_corrections(result.tree, report), TOP, report)
     return [problem for problem in report.problems if problem.severity == "error"]
 
 
-def rewritten(raw: bytes, name: str, problems: Sequence[Problem]) -> bytes:
+def rewrite_with_fixes(raw: bytes, name: str, problems: Sequence[Problem]) -> bytes:
     """Rewrite a file with its repairs, and with the edits of the advice that the loader gave on it.
 
     Return it unchanged if it cannot be parsed with certainty, before or after the edits.
     """
-    result = repaired_tree(raw, name, allow_large=True)
+    result = parse_with_repairs(raw, name, allow_large=True)
     if result.tree is None or not result.is_certain:
         return raw
     source = result.tree.spot.source
@@ -210,14 +210,14 @@ def rewritten(raw: bytes, name: str, problems: Sequence[Problem]) -> bytes:
         if problem.severity == "advice" and problem.edits and problem.spot.source == source
     ]
 
-    byte_order_mark, encoding = encoding_of(raw)
+    byte_order_mark, encoding = detect_encoding(raw)
     line_ends = [*re.findall(r"\r?\n", raw.decode(encoding)), ""]
     inserted_line_end = line_ends[0] or "\n"
     lines = zip(_apply_edits(source.lines, fixable_problems), line_ends, strict=False)
     fixed_text = "".join(line.replace("\n", inserted_line_end) + line_end for line, line_end in lines)
     fixed_bytes = byte_order_mark + fixed_text.encode(encoding)
 
-    tree, remaining_problems = scenario_tree(fixed_bytes, name, allow_large=True)
+    tree, remaining_problems = parse_scenario_tree(fixed_bytes, name, allow_large=True)
     if tree is None or len(remaining_problems) > len(result.problems):
         return raw
     return fixed_bytes
@@ -234,7 +234,7 @@ def _apply_edits(lines: Sequence[str], problems: Iterable[Problem]) -> tuple[str
     return tuple(edited_lines)
 
 
-def _get_source(result: Repaired) -> Source:
+def _get_source(result: RepairedTree) -> Source:
     return (result.tree or result.problems[0]).spot.source
 
 

@@ -17,17 +17,17 @@ from ipchain.names import DAY, Micros
 from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.reading.figures import (
     COST_UNITS,
-    cost_text,
-    decimal_text,
+    format_cpu_time,
+    format_decimal,
     format_duration,
-    rate_text,
-    share_text,
-    term_text,
+    format_exact_rate,
+    format_exact_share,
+    format_legal_term,
 )
-from ipchain.scenario.sections.metric_words import ANY_METRIC, STATS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS
 from ipchain.scenario.yaml import values
-from ipchain.scenario.yaml.money import money
-from ipchain.scenario.yaml.writing import degrees_text, quoted, yes_no
+from ipchain.scenario.yaml.money import parse_money
+from ipchain.scenario.yaml.writing import format_degrees, format_yes_no, quote_if_needed
 from ipchain.suggestions import did_you_mean
 
 ScalarName = Literal[
@@ -59,10 +59,10 @@ class ScalarKind(Struct, frozen=True):
     write: Callable[[Any], str] = str
 
 
-FASTEST_CLOCK_PPM: Final = 9_999_990_000
+MAX_CLOCK_DRIFT_PPM: Final = 9_999_990_000
 
 
-class Slowing(NamedTuple):
+class Slowdown(NamedTuple):
     """A slowdown of messages. The new delay is the usual delay x `times` + `plus_us`."""
 
     plus_us: Micros = 0
@@ -76,18 +76,18 @@ class Moment(NamedTuple):
     edge: str
 
 
-class Random(Struct, frozen=True):
+class RandomOffices(Struct, frozen=True):
     """A number of offices that are drawn at random when a fault begins."""
 
     count: int
 
 
-def as_written(text: str) -> str:
+def keep_as_written(text: str) -> str:
     """Accept any text, without its surrounding spaces. This is for references and words that a later pass checks."""
     return text.strip()
 
 
-def nice_class(text: str) -> int | InvalidValue:
+def parse_nice_class(text: str) -> int | InvalidValue:
     """Parse a class of the Nice Classification, 1 to 45."""
     number = values.parse_whole_number(text)
     if isinstance(number, int) and not 1 <= number <= 45:
@@ -95,21 +95,21 @@ def nice_class(text: str) -> int | InvalidValue:
     return number
 
 
-MOST_COUNTED_OFFICES: Final = 256
+MAX_INVENTED_OFFICES: Final = 256
 
 
-def office_count(text: str) -> int | InvalidValue:
+def parse_office_count(text: str) -> int | InvalidValue:
     """Parse the number of invented offices that take part."""
     number = values.parse_whole_number(text)
     if isinstance(number, InvalidValue):
         message = f"'{truncate(text)}' is neither a list of offices nor their number"
         return InvalidValue("E206", message, "write 'offices: [EM, JP]' or 'offices: 4'")
-    if not 1 <= number <= MOST_COUNTED_OFFICES:
-        return InvalidValue("E302", f"there cannot be {number:,} offices", f"write 1 to {MOST_COUNTED_OFFICES}")
+    if not 1 <= number <= MAX_INVENTED_OFFICES:
+        return InvalidValue("E302", f"there cannot be {number:,} offices", f"write 1 to {MAX_INVENTED_OFFICES}")
     return number
 
 
-def format_version(text: str) -> int | InvalidValue:
+def parse_format_version(text: str) -> int | InvalidValue:
     """Parse the version of the file format. Only `FORMAT_VERSION` is accepted."""
     number = values.parse_whole_number(text)
     if isinstance(number, int) and number != FORMAT_VERSION:
@@ -119,11 +119,11 @@ def format_version(text: str) -> int | InvalidValue:
     return number
 
 
-def spread(text: str) -> Fraction | Micros | InvalidValue:
+def parse_jitter(text: str) -> Fraction | Micros | InvalidValue:
     """Parse a jitter, as a share of the delay (a `Fraction`) or as a duration (whole microseconds)."""
     if re.search(r"%|/|cent|pct", text):
-        return values.share(text)
-    duration = values.duration(text)
+        return values.parse_share(text)
+    duration = values.parse_duration(text)
     if not isinstance(duration, InvalidValue):
         return duration
     lacks_unit = duration.code == "E303" and ":" not in text
@@ -131,12 +131,14 @@ def spread(text: str) -> Fraction | Micros | InvalidValue:
         return duration
 
     candidates = (f"{text.strip()} %", f"{text.strip()} ms")
-    suggestions = [f"'{candidate}'" for candidate in candidates if not isinstance(spread(candidate), InvalidValue)]
+    suggestions = [
+        f"'{candidate}'" for candidate in candidates if not isinstance(parse_jitter(candidate), InvalidValue)
+    ]
     note = f"write {' or '.join(suggestions)}" if suggestions else "write it like '10 %' or '20 ms'"
     return replace(duration, note=note)
 
 
-def cost(text: str) -> int | InvalidValue:
+def parse_cpu_time(text: str) -> int | InvalidValue:
     """Parse a processor time of up to a minute into whole picoseconds: `25 us`, `0.8 ns`."""
     normalised = re.sub("[\u00b5\u03bc]", "u", text.strip())
     if normalised == "0":
@@ -154,26 +156,26 @@ def cost(text: str) -> int | InvalidValue:
     return int(picos)
 
 
-def yearly_size(text: str) -> int | InvalidValue:
+def parse_yearly_size(text: str) -> int | InvalidValue:
     """Parse an amount of data per year into bytes: `2 GB`, or `2 GB / year`."""
     size_text = re.sub(r"\s*(/|\ba|\bper)\s*(year|yr)\s*\Z", "", text)
-    return values.size(size_text, "'2 GB' or '500 MB / year'")
+    return values.parse_size(size_text, "'2 GB' or '500 MB / year'")
 
 
-def slowing(text: str) -> Slowing | InvalidValue:
+def parse_slowdown(text: str) -> Slowdown | InvalidValue:
     """Parse a slowdown: an added delay such as `+200 ms`, or a factor such as `x 5`."""
     stripped = text.strip()
     if match := re.fullmatch(r"[x\u00d7*]\s*(\d{1,6}(?:\.\d{1,6})?)", stripped, re.ASCII):
         factor = Fraction(match[1])
         if factor < 1:
             return InvalidValue("E302", "this would be faster", "write 'x 2' or more")
-        return Slowing(times=factor)
+        return Slowdown(times=factor)
     if match := re.fullmatch(r"([1-9]\d{0,5}(?:\.\d{1,6})?) ?(?:[x\u00d7]|times)", stripped, re.ASCII):
         return InvalidValue("E305", "the factor stands after the 'x'", f"write 'x {match[1]}'", meant=f"x {match[1]}")
 
-    delay = values.duration(stripped.removeprefix("+"))
+    delay = values.parse_duration(stripped.removeprefix("+"))
     if not isinstance(delay, InvalidValue):
-        return Slowing(plus_us=delay)
+        return Slowdown(plus_us=delay)
     if not delay.note.startswith("write '"):
         return replace(delay, note="write it like '+200 ms' or 'x 5'")
     # Put the plus sign before the duration that the error suggests.
@@ -183,10 +185,10 @@ def slowing(text: str) -> Slowing | InvalidValue:
 
 def _format_slowdown(delay: tuple[Micros, Fraction]) -> str:
     plus_us, times = delay
-    return f"x {decimal_text(times)}" if times != 1 else f"+{format_duration(plus_us)}"
+    return f"x {format_decimal(times)}" if times != 1 else f"+{format_duration(plus_us)}"
 
 
-def moment_name(text: str) -> Moment | InvalidValue:
+def parse_moment(text: str) -> Moment | InvalidValue:
     """Parse the name of a fault or step, followed by `starts` or `ends`: `cable-cut ends`."""
     match text.split():
         case [name, "starts" | "ends" as edge]:
@@ -198,21 +200,21 @@ def moment_name(text: str) -> Moment | InvalidValue:
             return InvalidValue("E205", message, "write it like 'cable-cut ends'")
 
 
-def how_often(text: str) -> str | InvalidValue:
+def parse_run_quota(text: str) -> str | InvalidValue:
     """Validate the number of runs in which a check must hold: `all`, `at least 1`, `at least 95 %`."""
     if re.fullmatch(r"all|at least \d{1,6}|at least \d{1,3}(\.\d+)? ?%", text.strip(), re.ASCII):
         return text.strip()
     return InvalidValue("E205", f"'{truncate(text)}' does not say in how many runs", "write 'all' or 'at least 1'")
 
 
-def wanted_offices(text: str) -> str | InvalidValue:
+def parse_office_quota(text: str) -> str | InvalidValue:
     """Validate a required number of offices: `all`, or `at least 5 offices`."""
     if re.fullmatch(r"all|at least \d{1,4} offices?", text.strip(), re.ASCII):
         return text.strip()
     return InvalidValue("E205", f"'{truncate(text)}' does not say how many offices", "write 'at least 3 offices'")
 
 
-def seeds(text: str) -> range | InvalidValue:
+def parse_seed_range(text: str) -> range | InvalidValue:
     """Parse an inclusive range of seeds, such as `1-30`, or a single seed."""
     if match := re.fullmatch(r"(\d{1,18})\s*-\s*(\d{1,18})", text.strip(), re.ASCII):
         first, last = int(match[1]), int(match[2])
@@ -230,24 +232,24 @@ def seeds(text: str) -> range | InvalidValue:
     return InvalidValue("E301", seed.message, "write it like '1-30'", meant=correction)
 
 
-def selection(text: str) -> str | Random | InvalidValue:
+def parse_office_selection(text: str) -> str | RandomOffices | InvalidValue:
     """Parse a selection of offices such as `random 2`. Keep an office code, `leader`, `minority` or `all` as text."""
     stripped = text.strip()
     if match := re.fullmatch(r"random(?:\s+(\d{1,3}))?", stripped, re.ASCII):
         count = int(match[1] or 1)
-        return Random(count) if count else InvalidValue("E302", "no office at all is drawn", "write 'random 1'")
+        return RandomOffices(count) if count else InvalidValue("E302", "no office at all is drawn", "write 'random 1'")
     return stripped
 
 
-FARTHEST_CLOCK_US: Final[Micros] = 20 * 366 * DAY
+MAX_CLOCK_OFFSET_US: Final[Micros] = 20 * 366 * DAY
 """The largest clock offset. A computer without a clock battery can boot years in the past."""
 
 
-def shift(text: str) -> Micros | InvalidValue:
+def parse_clock_offset(text: str) -> Micros | InvalidValue:
     """Parse a clock offset with its sign: `+3 s`, `-3 s`."""
     stripped = text.strip()
     sign = "-" if stripped.startswith("-") else "+"
-    offset = values.duration(stripped.lstrip("+-"), FARTHEST_CLOCK_US)
+    offset = values.parse_duration(stripped.lstrip("+-"), MAX_CLOCK_OFFSET_US)
     if isinstance(offset, InvalidValue):
         correction = f"{sign}{offset.meant}" if offset.meant else ""
         note = f"write '{correction}'" if correction else "write it like '+3 s'"
@@ -260,7 +262,7 @@ def _format_clock_offset(offset_us: Micros) -> str:
     return f"{sign}{format_duration(abs(offset_us))}"
 
 
-def drift(text: str) -> int | InvalidValue:
+def parse_clock_drift(text: str) -> int | InvalidValue:
     """Parse a clock drift into parts per million: `100 ppm`, or `-10 %`."""
     match = re.fullmatch(r"([+-]?\d{1,18}) ?(ppm|%)", text.strip(), re.ASCII)
     if match is None:
@@ -271,37 +273,39 @@ def drift(text: str) -> int | InvalidValue:
     if drift_ppm <= -1_000_000:
         message = f"with '{truncate(text)}' a clock would stand still or run backwards"
         return InvalidValue("E302", message, "write more than '-100 %', or 'frozen: yes'")
-    if drift_ppm > FASTEST_CLOCK_PPM:
+    if drift_ppm > MAX_CLOCK_DRIFT_PPM:
         message = f"'{truncate(text)}' is more than a clock can be wrong here"
-        return InvalidValue("E302", message, f"write at most '{FASTEST_CLOCK_PPM // 10_000} %'")
+        return InvalidValue("E302", message, f"write at most '{MAX_CLOCK_DRIFT_PPM // 10_000} %'")
     return drift_ppm
 
 
-IDENTIFIER: Final = r"^[A-Za-z_][A-Za-z0-9_-]{0,63}$"
-CODE: Final = r"^(([^:]+\.py|ipchain[a-z_.]+):[A-Za-z_][A-Za-z0-9_]{0,63}|installed:[A-Za-z][A-Za-z0-9_-]{0,63})$"
+IDENTIFIER_PATTERN: Final = r"^[A-Za-z_][A-Za-z0-9_-]{0,63}$"
+CODE_REFERENCE_PATTERN: Final = (
+    r"^(([^:]+\.py|ipchain[a-z_.]+):[A-Za-z_][A-Za-z0-9_]{0,63}|installed:[A-Za-z][A-Za-z0-9_-]{0,63})$"
+)
 
 
-def identifier(text: str) -> str | InvalidValue:
+def parse_identifier(text: str) -> str | InvalidValue:
     """Validate an identifier, such as the name of a plugin or of its parameter."""
-    if re.fullmatch(IDENTIFIER, text):
+    if re.fullmatch(IDENTIFIER_PATTERN, text):
         return text
     return InvalidValue("E308", f"'{truncate(text)}' is not a name", "write letters, digits, '-' and '_'")
 
 
-def code_reference(text: str) -> str | InvalidValue:
+def parse_code_reference(text: str) -> str | InvalidValue:
     """Parse a reference to a plugin's code: `my_protocol.py:PrimaryBackup`, or `installed:name` for an entry point."""
     reference = text.strip().removeprefix("./").replace(".py::", ".py:")
-    if re.fullmatch(CODE, reference):
+    if re.fullmatch(CODE_REFERENCE_PATTERN, reference):
         return reference
     message = f"'{truncate(text)}' does not name a Python file and a class or function in it"
     return InvalidValue("E121", message, "write it like 'my_protocol.py:PrimaryBackup'")
 
 
-def metric_name(text: str) -> str | InvalidValue:
+def parse_metric_name(text: str) -> str | InvalidValue:
     """Validate the name of a metric, with or without a statistic: `throughput`, `time_to_final.p95`."""
     metric, dot, statistic = text.strip().partition(".")
-    if metric not in ANY_METRIC:
-        return InvalidValue("E205", f"'{truncate(metric)}' is not a metric", did_you_mean(metric, ANY_METRIC))
+    if metric not in ALL_METRICS:
+        return InvalidValue("E205", f"'{truncate(metric)}' is not a metric", did_you_mean(metric, ALL_METRICS))
     if dot and statistic not in STATS:
         return InvalidValue("E205", f"'{truncate(statistic)}' is not a statistic", did_you_mean(statistic, STATS))
     return text.strip()
@@ -315,95 +319,130 @@ _OFFICE_CODE_PATTERN: Final = r"^[A-Z][A-Z0-9]$"
 
 SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
     {
-        "text": ScalarKind(values.free_text, "some words", prose=True, write=quoted),
-        "name": ScalarKind(values.name, "letters, digits and hyphens, such as cable-cut", _NAME_PATTERN, write=quoted),
-        "duration": ScalarKind(
-            values.duration, "a length of time, such as 250 ms or 2 min 30 s", _DURATION_PATTERN, write=format_duration
+        "text": ScalarKind(values.parse_free_text, "some words", prose=True, write=quote_if_needed),
+        "name": ScalarKind(
+            values.parse_name, "letters, digits and hyphens, such as cable-cut", _NAME_PATTERN, write=quote_if_needed
         ),
-        "cost": ScalarKind(cost, "a time of the processor, such as 25 us or 0.8 ns", write=cost_text),
+        "duration": ScalarKind(
+            values.parse_duration,
+            "a length of time, such as 250 ms or 2 min 30 s",
+            _DURATION_PATTERN,
+            write=format_duration,
+        ),
+        "cost": ScalarKind(parse_cpu_time, "a time of the processor, such as 25 us or 0.8 ns", write=format_cpu_time),
         "legal-term": ScalarKind(
-            values.legal_term, "a legal term, such as 5 years or 18 months", _TERM_PATTERN, write=term_text
+            values.parse_legal_term,
+            "a legal term, such as 5 years or 18 months",
+            _TERM_PATTERN,
+            write=format_legal_term,
         ),
         "rate": ScalarKind(
-            values.positive_rate, "a rate, such as 20 / min", r"^\s*\d+(\.\d+)?\s*/\s*[a-z]+\s*$", write=rate_text
+            values.parse_positive_rate,
+            "a rate, such as 20 / min",
+            r"^\s*\d+(\.\d+)?\s*/\s*[a-z]+\s*$",
+            write=format_exact_rate,
         ),
         "share": ScalarKind(
-            values.share, "a share, such as 75 % or 2/3", r"^\s*(\d+(\.\d+)?\s*%|\d+\s*/\s*\d+)\s*$", write=share_text
+            values.parse_share,
+            "a share, such as 75 % or 2/3",
+            r"^\s*(\d+(\.\d+)?\s*%|\d+\s*/\s*\d+)\s*$",
+            write=format_exact_share,
         ),
         "size": ScalarKind(
-            values.size, "an amount of data, such as 2 KB", r"^\s*\d+(\.\d+)?\s*[KMGT]?i?B\s*$", write="{} B".format
+            values.parse_size,
+            "an amount of data, such as 2 KB",
+            r"^\s*\d+(\.\d+)?\s*[KMGT]?i?B\s*$",
+            write="{} B".format,
         ),
         "yearly-size": ScalarKind(
-            yearly_size, "an amount of data in a year, such as 2 GB", r"^\s*\d+(\.\d+)?\s*[KMGT]?i?B.*$"
+            parse_yearly_size, "an amount of data in a year, such as 2 GB", r"^\s*\d+(\.\d+)?\s*[KMGT]?i?B.*$"
         ),
         "speed": ScalarKind(
-            values.speed, "a bandwidth, such as 10 Mbit/s", r"^\s*\d+(\.\d+)?\s*\w+/s\s*$", write="{} bit/s".format
+            values.parse_bandwidth,
+            "a bandwidth, such as 10 Mbit/s",
+            r"^\s*\d+(\.\d+)?\s*\w+/s\s*$",
+            write="{} bit/s".format,
         ),
         "yes-no": ScalarKind(
-            values.parse_bool, "yes or no", r"^(yes|no|true|false)$", write=lambda value: yes_no(value=value)
+            values.parse_bool, "yes or no", r"^(yes|no|true|false)$", write=lambda value: format_yes_no(value=value)
         ),
         "whole": ScalarKind(values.parse_whole_number, "a whole number, such as 42", r"^(0|[1-9]\d{0,17})$"),
         "latitude": ScalarKind(
-            lambda text: values.degrees(text, 90), "degrees north, such as -4.05", write=degrees_text
+            lambda text: values.parse_degrees(text, 90), "degrees north, such as -4.05", write=format_degrees
         ),
         "longitude": ScalarKind(
-            lambda text: values.degrees(text, 180), "degrees east, such as 39.67", write=degrees_text
+            lambda text: values.parse_degrees(text, 180), "degrees east, such as 39.67", write=format_degrees
         ),
-        "money": ScalarKind(money, "an amount of money, such as 1000 USD", prose=True),
-        "date": ScalarKind(values.calendar_date, "a date, such as 2026-01-31", _DATE_PATTERN),
+        "money": ScalarKind(parse_money, "an amount of money, such as 1000 USD", prose=True),
+        "date": ScalarKind(values.parse_date, "a date, such as 2026-01-31", _DATE_PATTERN),
         "day-or-term": ScalarKind(
-            values.day_or_term,
+            values.parse_date_or_term,
             "a legal term or a date, such as 1 year or 2027-03-01",
             f"{_DATE_PATTERN}|{_TERM_PATTERN}",
         ),
         "day-or-unknown": ScalarKind(
-            lambda text: "unknown" if text.strip() == "unknown" else values.calendar_date(text),
+            lambda text: "unknown" if text.strip() == "unknown" else values.parse_date(text),
             "unknown, or a date, such as 2026-01-31",
             f"^unknown$|{_DATE_PATTERN}",
         ),
-        "law": ScalarKind(as_written, "an edition, such as 2026-11", prose=True, write=quoted),
-        "format-version": ScalarKind(format_version, "1", r"^1$"),
-        "nice-class": ScalarKind(nice_class, "a Nice class, 1 to 45", r"^([1-9]|[1-3]\d|4[0-5])$"),
+        "law": ScalarKind(keep_as_written, "an edition, such as 2026-11", prose=True, write=quote_if_needed),
+        "format-version": ScalarKind(parse_format_version, "1", r"^1$"),
+        "nice-class": ScalarKind(parse_nice_class, "a Nice class, 1 to 45", r"^([1-9]|[1-3]\d|4[0-5])$"),
         "office": ScalarKind(
-            as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
+            keep_as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
         ),
-        "office-count": ScalarKind(office_count, "a number of invented offices, such as 100", r"^\d+$"),
-        "office-or-all": ScalarKind(as_written, "all, or the code of an office", r"^(all|[A-Z][A-Z0-9])$"),
-        "office-or-any": ScalarKind(as_written, "any, or the code of an office", r"^(any|[A-Z][A-Z0-9])$"),
+        "office-count": ScalarKind(parse_office_count, "a number of invented offices, such as 100", r"^\d+$"),
+        "office-or-all": ScalarKind(keep_as_written, "all, or the code of an office", r"^(all|[A-Z][A-Z0-9])$"),
+        "office-or-any": ScalarKind(keep_as_written, "any, or the code of an office", r"^(any|[A-Z][A-Z0-9])$"),
         "home-office": ScalarKind(
-            as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
+            keep_as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
         ),
         "concerned-office": ScalarKind(
-            as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
+            keep_as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
         ),
-        "party": ScalarKind(as_written, "the name of a party of this file", _NAME_PATTERN),
-        "party-or-office": ScalarKind(as_written, "a party of this file, or the code of an office", _NAME_PATTERN),
-        "right": ScalarKind(as_written, "the name of a right of this file", _NAME_PATTERN.replace("$", "(/[0-9]+)*$")),
-        "new-right": ScalarKind(values.name, "a new name for the right, such as aurora-mark", _NAME_PATTERN),
-        "step": ScalarKind(as_written, "the id of a step", _NAME_PATTERN, write=quoted),
-        "fault": ScalarKind(as_written, "the id of a fault", _NAME_PATTERN, write=quoted),
-        "switch": ScalarKind(as_written, "an id or a setting, such as cable-cut or dated_by", prose=True, write=quoted),
-        "change": ScalarKind(as_written, "a change, such as cable-cut or dated_by=receipt", prose=True, write=quoted),
-        "ledger": ScalarKind(as_written, "the name of a ledger of this file", _NAME_PATTERN, write=quoted),
-        "link": ScalarKind(as_written, "the id of a link between ledgers", _NAME_PATTERN, write=quoted),
-        "moment-name": ScalarKind(moment_name, "a moment, such as cable-cut ends", r"^\S+ (starts|ends)$"),
-        "spread": ScalarKind(spread, "a share or a length of time, such as 10 % or 20 ms"),
-        "slowing": ScalarKind(slowing, "how much slower: +200 ms or x 5", write=_format_slowdown),
-        "bound": ScalarKind(as_written, "a figure with the unit of the metric, such as 3 s"),
-        "how-often": ScalarKind(how_often, "all, at least 1, or at least 95 %", r"^(all|at least .+)$"),
-        "axis": ScalarKind(identifier, "a key under 'variants', such as consensus", IDENTIFIER),
-        "axis-cell": ScalarKind(as_written, "the name of a variant", _NAME_PATTERN),
-        "metric-name": ScalarKind(metric_name, "a metric, if need be with a statistic: time_to_final.p95"),
-        "identifier": ScalarKind(identifier, "letters, digits, hyphens and underscores", IDENTIFIER),
-        "code": ScalarKind(code_reference, "a class or function: my_protocol.py:PrimaryBackup", CODE),
+        "party": ScalarKind(keep_as_written, "the name of a party of this file", _NAME_PATTERN),
+        "party-or-office": ScalarKind(keep_as_written, "a party of this file, or the code of an office", _NAME_PATTERN),
+        "right": ScalarKind(
+            keep_as_written, "the name of a right of this file", _NAME_PATTERN.replace("$", "(/[0-9]+)*$")
+        ),
+        "new-right": ScalarKind(values.parse_name, "a new name for the right, such as aurora-mark", _NAME_PATTERN),
+        "step": ScalarKind(keep_as_written, "the id of a step", _NAME_PATTERN, write=quote_if_needed),
+        "fault": ScalarKind(keep_as_written, "the id of a fault", _NAME_PATTERN, write=quote_if_needed),
+        "switch": ScalarKind(
+            keep_as_written, "an id or a setting, such as cable-cut or dated_by", prose=True, write=quote_if_needed
+        ),
+        "change": ScalarKind(
+            keep_as_written, "a change, such as cable-cut or dated_by=receipt", prose=True, write=quote_if_needed
+        ),
+        "ledger": ScalarKind(
+            keep_as_written, "the name of a ledger of this file", _NAME_PATTERN, write=quote_if_needed
+        ),
+        "link": ScalarKind(keep_as_written, "the id of a link between ledgers", _NAME_PATTERN, write=quote_if_needed),
+        "moment-name": ScalarKind(parse_moment, "a moment, such as cable-cut ends", r"^\S+ (starts|ends)$"),
+        "spread": ScalarKind(parse_jitter, "a share or a length of time, such as 10 % or 20 ms"),
+        "slowing": ScalarKind(parse_slowdown, "how much slower: +200 ms or x 5", write=_format_slowdown),
+        "bound": ScalarKind(keep_as_written, "a figure with the unit of the metric, such as 3 s"),
+        "how-often": ScalarKind(parse_run_quota, "all, at least 1, or at least 95 %", r"^(all|at least .+)$"),
+        "axis": ScalarKind(parse_identifier, "a key under 'variants', such as consensus", IDENTIFIER_PATTERN),
+        "axis-cell": ScalarKind(keep_as_written, "the name of a variant", _NAME_PATTERN),
+        "metric-name": ScalarKind(parse_metric_name, "a metric, if need be with a statistic: time_to_final.p95"),
+        "identifier": ScalarKind(parse_identifier, "letters, digits, hyphens and underscores", IDENTIFIER_PATTERN),
+        "code": ScalarKind(
+            parse_code_reference, "a class or function: my_protocol.py:PrimaryBackup", CODE_REFERENCE_PATTERN
+        ),
         "path": ScalarKind(
-            as_written, "a file beside this one", prose=True, write=lambda name: quoted(name, in_flow=True)
+            keep_as_written,
+            "a file beside this one",
+            prose=True,
+            write=lambda name: quote_if_needed(name, in_flow=True),
         ),
-        "seeds": ScalarKind(seeds, "seeds, such as 1-30", r"^\d+(\s*-\s*\d+)?$"),
-        "selection": ScalarKind(selection, "an office code, leader, minority, all, or random 2"),
-        "drift": ScalarKind(drift, "parts per million or per cent, such as 100 ppm", write="{} ppm".format),
-        "shift": ScalarKind(shift, "a length of time with its sign, such as +3 s", write=_format_clock_offset),
-        "wanted-offices": ScalarKind(wanted_offices, "at least 5 offices"),
+        "seeds": ScalarKind(parse_seed_range, "seeds, such as 1-30", r"^\d+(\s*-\s*\d+)?$"),
+        "selection": ScalarKind(parse_office_selection, "an office code, leader, minority, all, or random 2"),
+        "drift": ScalarKind(parse_clock_drift, "parts per million or per cent, such as 100 ppm", write="{} ppm".format),
+        "shift": ScalarKind(
+            parse_clock_offset, "a length of time with its sign, such as +3 s", write=_format_clock_offset
+        ),
+        "wanted-offices": ScalarKind(parse_office_quota, "at least 5 offices"),
     }
 )
 """Every kind of scalar, by name."""

@@ -17,11 +17,11 @@ from ipchain.scenario.reading.binding import ByForm, Group, Key, OneOf, Scalar
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import with_ids
-from ipchain.scenario.yaml.writing import Line, quoted
+from ipchain.scenario.sections.steps import assign_ids
+from ipchain.scenario.yaml.writing import YamlLine, quote_if_needed
 from ipchain.suggestions import did_you_mean, format_short_list
 
-Meaning = Literal["yes", "no", "neither"]
+IfHolds = Literal["yes", "no", "neither"]
 
 ANSWERS: Final = Key(
     "answers",
@@ -33,7 +33,7 @@ ANSWERS: Final = Key(
                 Key("check", Scalar("name"), "the id of that expectation", default="none; only beside 'ask'"),
                 Key(
                     "if_holds",
-                    OneOf("answer to the title", dict.fromkeys(get_args(Meaning), "no effect")),
+                    OneOf("answer to the title", dict.fromkeys(get_args(IfHolds), "no effect")),
                     "accepted and ignored",
                     default="by the title",
                 ),
@@ -57,22 +57,22 @@ _OPEN_QUESTION: Final = re.compile(
 )
 
 
-def named_check(top: ParsedMapping) -> Leaf | None:
+def find_answering_check(top: ParsedMapping) -> Leaf | None:
     """Find the id of the expectation that `answers` names, in either form of the key."""
     block = top.block("answers")
     return top.leaf("answers") if block is None else block.leaf("check")
 
 
-def with_answer(expectations: Sequence[Expectation], top: ParsedMapping) -> tuple[Expectation, ...]:
+def mark_answering_expectation(expectations: Sequence[Expectation], top: ParsedMapping) -> tuple[Expectation, ...]:
     """Return the expectations with a mark on the one that `answers` names."""
-    check_id = named_check(top)
+    check_id = find_answering_check(top)
     if check_id is None:
         return tuple(expectations)
 
     answers = top.block("answers") or ParsedMapping(top.spot)
     title = top.get("title", str) or ""
     default_if_holds = "neither" if _OPEN_QUESTION.search(title) else "yes"
-    if_holds = cast("Meaning", answers.get("if_holds", str) or default_if_holds)
+    if_holds = cast("IfHolds", answers.get("if_holds", str) or default_if_holds)
     central = answers.get("central", str) or ""
     return tuple(
         replace(expectation, answers=if_holds, central=central) if expectation.id == check_id.text else expectation
@@ -80,7 +80,7 @@ def with_answer(expectations: Sequence[Expectation], top: ParsedMapping) -> tupl
     )
 
 
-def with_central(questions: tuple[Question, ...], top: ParsedMapping) -> tuple[Question, ...]:
+def add_central_change(questions: tuple[Question, ...], top: ParsedMapping) -> tuple[Question, ...]:
     """Give the first question under `ask` the central database that `answers` names, in place of its own."""
     answers = top.block("answers")
     office = answers.get("central", str) if answers else None
@@ -101,10 +101,10 @@ def check_answers(top: ParsedMapping, report: ProblemReport) -> None:
         message = "'answers' needs the key 'check': the id of an expectation"
         report.add("E203", answers.spot, message, "write 'check: ...'")
 
-    check_id = named_check(top)
+    check_id = find_answering_check(top)
     if check_id is None or _are_expectations_replaced(top, check_id):
         return
-    known_ids = [expectation_id for expectation_id, _ in with_ids(top.blocks("expect"), "check")]
+    known_ids = [expectation_id for expectation_id, _ in assign_ids(top.blocks("expect"), "check")]
     if check_id.text in known_ids:
         return
 
@@ -126,11 +126,11 @@ def _are_expectations_replaced(top: ParsedMapping, check_id: Leaf) -> bool:
     return isinstance(expectations, ParsedList) and source.name != "--set" and source != expectations.spot.source
 
 
-def answers_lines(expectations: Sequence[Expectation]) -> Iterator[Line]:
+def write_answers_lines(expectations: Sequence[Expectation]) -> Iterator[YamlLine]:
     """Write `answers` as a line of a scenario file. Write nothing if no expectation has the mark."""
     marked = next((expectation for expectation in expectations if expectation.answers), None)
     if marked is None:
         return
-    check_id = quoted(marked.id, in_flow=True)
+    check_id = quote_if_needed(marked.id, in_flow=True)
     central = f", central: {marked.central}" if marked.central else ""
-    yield Line(f"answers: {{check: {check_id}, if_holds: {marked.answers}{central}}}", "answers")
+    yield YamlLine(f"answers: {{check: {check_id}, if_holds: {marked.answers}{central}}}", "answers")

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 from ipchain.scenario.reading.binding import TRIAL
-from ipchain.scenario.sections.steps import generated_id
+from ipchain.scenario.sections.steps import generate_id
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
 CellCoordinates = tuple[tuple[str, str], ...]
@@ -19,12 +19,12 @@ CellCoordinates = tuple[tuple[str, str], ...]
 _COMPARISON_KEYS: Final = frozenset({"compare", "variants"})
 
 
-def applies(where: Mapping[str, Sequence[str]], cell: CellCoordinates) -> bool:
+def applies_to_cell(where: Mapping[str, Sequence[str]], cell: CellCoordinates) -> bool:
     """Return whether the cell takes one of the listed variants on each of its axes that `where` names."""
     return all(variant in where[axis] for axis, variant in cell if axis in where)
 
 
-def cell_tree(tree: MapNode, cell: CellCoordinates) -> MapNode:
+def build_cell_tree(tree: MapNode, cell: CellCoordinates) -> MapNode:
     """Build the file's tree with the cell's variants in place of their keys. An unknown variant changes nothing.
 
     Nodes keep their positions, so an error in a variant points at the variant. Expectations for other cells are
@@ -49,7 +49,9 @@ def cell_tree(tree: MapNode, cell: CellCoordinates) -> MapNode:
     return MapNode(tree.spot, tuple(_filter_expectations(entry, cell) for entry in entries))
 
 
-def probes(tree: MapNode, baseline: CellCoordinates, cells: Iterable[CellCoordinates]) -> tuple[CellCoordinates, ...]:
+def list_cells_for_unused_variants(
+    tree: MapNode, baseline: CellCoordinates, cells: Iterable[CellCoordinates]
+) -> tuple[CellCoordinates, ...]:
     """List an extra cell for each variant that none of the `cells` uses, so that its errors are reported too.
 
     On the other axes, such a cell takes the variants of the baseline.
@@ -103,7 +105,7 @@ def _is_for_cell(expectation: Node, cell: CellCoordinates) -> bool:
     where = expectation.get("where") if isinstance(expectation, MapNode) else None
     if not isinstance(where, MapNode):
         return True
-    return applies({entry.key.text: _list_texts(entry.value) for entry in where.entries}, cell)
+    return applies_to_cell({entry.key.text: _list_texts(entry.value) for entry in where.entries}, cell)
 
 
 def _list_texts(node: Node) -> tuple[str, ...]:
@@ -121,7 +123,7 @@ def _add_missing_ids(expectations: Sequence[Node]) -> list[Node]:
         if not isinstance(expectation, MapNode) or expectation.get("id") is not None:
             identified.append(expectation)
             continue
-        new_id = generated_id("check", number, used_ids)
+        new_id = generate_id("check", number, used_ids)
         position = expectation.entries[0].key.spot if expectation.entries else expectation.spot
         id_entry = Entry(ScalarNode(position, "id"), ScalarNode(position, new_id))
         identified.append(MapNode(expectation.spot, (*expectation.entries, id_entry)))

@@ -19,14 +19,14 @@ from msgspec import Struct
 from ipchain.names import Micros
 from ipchain.problems import Position, truncate
 from ipchain.scenario.reading.binding import TRIAL, ByForm, Group, Key, ListOf, MappingOf, Scalar
-from ipchain.scenario.reading.figures import format_duration, joined, share_text
+from ipchain.scenario.reading.figures import format_duration, format_exact_share, join_with_and
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value
-from ipchain.scenario.sections.cells import CellCoordinates as CellCoordinates  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.cells import applies as applies  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.cells import cell_tree as cell_tree  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.cells import probes as probes  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.metric_words import ANY_METRIC, WITH_FRAMES
-from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
+from ipchain.scenario.sections.cells import (
+    CellCoordinates,
+    applies_to_cell,
+)
+from ipchain.scenario.sections.metric_words import ALL_METRICS, WIRE_METRIC_BY_PAYLOAD_METRIC
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping, quote_if_needed
 from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
 from ipchain.suggestions import format_short_list
@@ -113,19 +113,19 @@ class ComparisonPlan(Struct, frozen=True):
         return tuple(dict.fromkeys((*common, *extra_seeds)))
 
 
-MOST_CELLS: Final = 64
-MOST_TRIALS: Final = 1_000
-MOST_RUNS: Final = 10_000
-MOST_COMBINATIONS: Final = 10_000
-MOST_SEEDS: Final = 1_000_000
+MAX_CELLS: Final = 64
+MAX_TRIALS: Final = 1_000
+MAX_COMPARISON_RUNS: Final = 10_000
+MAX_COMBINATIONS: Final = 10_000
+MAX_SEEDS: Final = 1_000_000
 """This limit and the one above hold even with `--allow-large`, because combinations and seeds are listed in memory."""
 
 DEFAULT_SEEDS: Final = tuple(range(1, 31))
-DEFAULT_FIGURES: Final = ("time_to_final", "throughput", "availability", "messages_per_final")
-CONFIDENCE: Final = Fraction(95, 100)
-RESAMPLES: Final = 10_000
-FEWEST_RESAMPLES: Final = 100
-MOST_RESAMPLES: Final = 100_000
+DEFAULT_METRICS: Final = ("time_to_final", "throughput", "availability", "messages_per_final")
+DEFAULT_CONFIDENCE: Final = Fraction(95, 100)
+DEFAULT_RESAMPLES: Final = 10_000
+MIN_RESAMPLES: Final = 100
+MAX_RESAMPLES: Final = 100_000
 
 _DefinedVariants = Mapping[str, Sequence[str]]
 """The names of the variants that the file defines, by the top-level key that they replace."""
@@ -174,7 +174,7 @@ COMPARE: Final = Group(
             "metrics",
             ListOf(Scalar("metric-name")),
             "the figures that are compared",
-            default=", ".join(DEFAULT_FIGURES),
+            default=", ".join(DEFAULT_METRICS),
         ),
         Key("plots", ListOf(_PLOT), "one figure against another; both are compared too", default="none"),
     ),
@@ -189,8 +189,13 @@ MEASURE: Final = Group(
             "not counted in any figure",
             default="0 s; in a comparison found in each run",
         ),
-        Key("confidence", Scalar("share"), "of the intervals of a comparison", default=share_text(CONFIDENCE)),
-        Key("bootstrap", Scalar("whole"), "draws for the intervals of a comparison", default=str(RESAMPLES)),
+        Key(
+            "confidence",
+            Scalar("share"),
+            "of the intervals of a comparison",
+            default=format_exact_share(DEFAULT_CONFIDENCE),
+        ),
+        Key("bootstrap", Scalar("whole"), "draws for the intervals of a comparison", default=str(DEFAULT_RESAMPLES)),
         Key("windows", Scalar("duration"), "length of the windows of a time plot", unavailable=True),
     ),
 )
@@ -244,7 +249,7 @@ def parse_comparison(top: ParsedMapping, report: ProblemReport) -> ComparisonPla
     )
 
 
-def check_where(top: ParsedMapping, plan: ComparisonPlan, report: ProblemReport) -> None:
+def check_expectation_cells(top: ParsedMapping, plan: ComparisonPlan, report: ProblemReport) -> None:
     """Report each expectation whose `where` matches no cell (E410)."""
     defined_variants = _list_defined_variants(top)
     for expectation in top.blocks("expect"):
@@ -256,7 +261,7 @@ def check_where(top: ParsedMapping, plan: ComparisonPlan, report: ProblemReport)
             report.add("E410", expectation.key_positions["where"], message, "", _describe_cells(plan.cells))
 
 
-def check_without(top: ParsedMapping, report: ProblemReport) -> None:
+def check_comparison_only_keys(top: ParsedMapping, report: ProblemReport) -> None:
     """Report the keys that need `compare`, in a file that has no comparison (E209, E410, W608)."""
     note = "take it away, or write 'compare'"
     measure = top.block("measure")
@@ -279,22 +284,22 @@ def check_without(top: ParsedMapping, report: ProblemReport) -> None:
             report.add("E209", expectation.key_positions["runs"], message, note)
 
 
-def check_amount(plan: ComparisonPlan, compare: ParsedMapping, report: ProblemReport) -> None:
+def check_comparison_size(plan: ComparisonPlan, compare: ParsedMapping, report: ProblemReport) -> None:
     """Report a comparison with more cells or runs than are allowed without `--allow-large` (E604)."""
     cell_count = len(plan.cells)
-    run_count = sum(len(plan.seeds_of(cell.name, plan.seeds)) for cell in plan.cells[:MOST_TRIALS])
+    run_count = sum(len(plan.seeds_of(cell.name, plan.seeds)) for cell in plan.cells[:MAX_TRIALS])
     note = "compare less, or run it with '--allow-large'"
-    if cell_count > most_cells(plan):
-        message = f"{cell_count:,} cells are more than {most_cells(plan):,}"
-        report.add("E604", compare.position_of("axes"), message, note)
-    elif run_count > MOST_RUNS:
-        message = f"so many seeds for {format_count(cell_count, 'cell')} are more than {MOST_RUNS:,} runs"
-        report.add("E604", compare.position_of("seeds"), message, note)
+    if cell_count > get_cell_limit(plan):
+        message = f"{cell_count:,} cells are more than {get_cell_limit(plan):,}"
+        report.add("E604", compare.locate_key("axes"), message, note)
+    elif run_count > MAX_COMPARISON_RUNS:
+        message = f"so many seeds for {format_count(cell_count, 'cell')} are more than {MAX_COMPARISON_RUNS:,} runs"
+        report.add("E604", compare.locate_key("seeds"), message, note)
 
 
-def most_cells(plan: ComparisonPlan) -> int:
+def get_cell_limit(plan: ComparisonPlan) -> int:
     """Return how many cells are allowed without `--allow-large`. Trials alone do not multiply, so more are allowed."""
-    return MOST_TRIALS if _collect_axis_keys(plan.axes) == {TRIAL} else MOST_CELLS
+    return MAX_TRIALS if _collect_axis_keys(plan.axes) == {TRIAL} else MAX_CELLS
 
 
 # ---- axes ---------------------------------------------------------------------------------------
@@ -383,9 +388,9 @@ def _parse_cells(
 ) -> tuple[Cell, ...]:
     """List all combinations of variants, minus `exclude`, plus `include`. Empty after an error (E604, E411)."""
     combination_count = prod(len(axis.variants) for axis in axes)
-    if combination_count > MOST_COMBINATIONS:
-        message = f"{combination_count:,} combinations of variants are more than {MOST_COMBINATIONS:,}"
-        report.add("E604", compare.position_of("axes"), message, "compare less")
+    if combination_count > MAX_COMBINATIONS:
+        message = f"{combination_count:,} combinations of variants are more than {MAX_COMBINATIONS:,}"
+        report.add("E604", compare.locate_key("axes"), message, "compare less")
         return ()
 
     combinations = _list_combinations(axes)
@@ -394,7 +399,7 @@ def _parse_cells(
     cells.extend(_parse_included_cells(compare, axes, defined_variants, report))
     if not cells:
         message = "nothing is left to compare: every cell is excluded"
-        report.add("E411", compare.position_of("exclude"), message, "take one of the entries away")
+        report.add("E411", compare.locate_key("exclude"), message, "take one of the entries away")
     return tuple(dict.fromkeys(cells))
 
 
@@ -426,9 +431,9 @@ def _parse_included_cells(
     for inclusion in compare.blocks("include"):
         if not _names_defined_variants(inclusion, defined_variants):
             continue
-        variant_by_axis = {axis: names[0] for axis, names in where_of(inclusion).items() if names}
+        variant_by_axis = {axis: names[0] for axis, names in read_cell_filter(inclusion).items() if names}
         if missing_axes := [axis.key for axis in axes if axis.key not in variant_by_axis]:
-            message = f"a further cell takes a variant of every axis; {joined(missing_axes)} is missing"
+            message = f"a further cell takes a variant of every axis; {join_with_and(missing_axes)} is missing"
             example_variant = defined_variants[missing_axes[0]][0]
             report.add("E410", inclusion.spot, message, f"write '{missing_axes[0]}: {example_variant}' too")
         else:
@@ -453,7 +458,7 @@ def _find_baseline(
     return matching_cells[0]
 
 
-def where_of(cell_filter: ParsedMapping) -> dict[str, tuple[str, ...]]:
+def read_cell_filter(cell_filter: ParsedMapping) -> dict[str, tuple[str, ...]]:
     """Return the variants that a filter on cells, such as the value of `where` or `baseline`, names for each axis."""
     return {axis: _list_names(value) for axis, value in cell_filter.fields.items()}
 
@@ -462,16 +467,18 @@ def _names_defined_variants(cell_filter: ParsedMapping, defined_variants: _Defin
     """Return whether a filter is valid and names only defined variants. `references` reports undefined ones."""
     if not cell_filter.is_whole():
         return False
-    return all(set(names) <= set(defined_variants.get(axis, ())) for axis, names in where_of(cell_filter).items())
+    return all(
+        set(names) <= set(defined_variants.get(axis, ())) for axis, names in read_cell_filter(cell_filter).items()
+    )
 
 
 def _select_cells(cell_filter: ParsedMapping, cells: Iterable[Cell]) -> list[Cell]:
     """List the cells that a filter matches. It matches none if it names a key that is not an axis."""
-    variants_by_axis = where_of(cell_filter)
+    variants_by_axis = read_cell_filter(cell_filter)
     return [
         cell
         for cell in cells
-        if variants_by_axis.keys() <= dict(cell.choice).keys() and applies(variants_by_axis, cell.choice)
+        if variants_by_axis.keys() <= dict(cell.choice).keys() and applies_to_cell(variants_by_axis, cell.choice)
     ]
 
 
@@ -503,9 +510,9 @@ def _parse_seeds(block: ParsedMapping, key: str, report: ProblemReport) -> tuple
         if not isinstance(item, Leaf) or not isinstance(item.value, range | int):
             continue
         new_seeds = item.value if isinstance(item.value, range) else (item.value,)
-        if len(new_seeds) > MOST_SEEDS:
-            message = f"{len(new_seeds):,} seeds are more than {MOST_SEEDS:,}"
-            report.add("E604", block.position_of(key), message, "compare less")
+        if len(new_seeds) > MAX_SEEDS:
+            message = f"{len(new_seeds):,} seeds are more than {MAX_SEEDS:,}"
+            report.add("E604", block.locate_key(key), message, "compare less")
             break
 
         for seed in new_seeds:
@@ -518,13 +525,15 @@ def _parse_seeds(block: ParsedMapping, key: str, report: ProblemReport) -> tuple
 
 def _parse_metrics(compare: ParsedMapping, report: ProblemReport) -> tuple[Compared, ...]:
     if "metrics" not in compare.fields:
-        return tuple(Compared(name, ANY_METRIC[name].stat) for name in DEFAULT_FIGURES)
+        return tuple(Compared(name, ALL_METRICS[name].stat) for name in DEFAULT_METRICS)
 
     parsed_metrics = [_parse_metric(item, report) for item in compare.items("metrics")]
     listed_metrics = [metric for metric in parsed_metrics if metric is not None]
     # The answer reports the bytes on the wire, even if the file lists only the payload bytes.
     wire_metrics = [
-        Compared(WITH_FRAMES[listed.metric], listed.stat) for listed in listed_metrics if listed.metric in WITH_FRAMES
+        Compared(WIRE_METRIC_BY_PAYLOAD_METRIC[listed.metric], listed.stat)
+        for listed in listed_metrics
+        if listed.metric in WIRE_METRIC_BY_PAYLOAD_METRIC
     ]
     return (*listed_metrics, *wire_metrics)
 
@@ -534,7 +543,7 @@ def _parse_metric(item: Value | None, report: ProblemReport) -> Compared | None:
     if not isinstance(item, Leaf) or not isinstance(item.value, str):
         return None
     name, _, statistic = item.value.partition(".")
-    metric = ANY_METRIC[name]
+    metric = ALL_METRICS[name]
 
     if metric.unavailable:
         report.add("E693", item.spot, f"the metric '{name}' is not available yet")
@@ -563,23 +572,23 @@ def _parse_plots(compare: ParsedMapping, axes: Sequence[Axis], report: ProblemRe
 def _parse_confidence(measure: ParsedMapping, report: ProblemReport) -> Fraction:
     confidence = measure.get("confidence", Fraction)
     if confidence is None:
-        return CONFIDENCE
+        return DEFAULT_CONFIDENCE
     if not Fraction(1, 2) <= confidence <= Fraction(999, 1000):
         note = "write a share from 50 % to 99.9 %, such as '95 %'"
         report.add("E302", measure.fields["confidence"].spot, "no useful interval has this confidence", note)
-        return CONFIDENCE
+        return DEFAULT_CONFIDENCE
     return confidence
 
 
 def _parse_resamples(measure: ParsedMapping, report: ProblemReport) -> int:
     resamples = measure.get("bootstrap", int)
     if resamples is None:
-        return RESAMPLES
-    if not FEWEST_RESAMPLES <= resamples <= MOST_RESAMPLES:
-        message = f"{resamples:,} draws are too {'few' if resamples < FEWEST_RESAMPLES else 'many'} for an interval"
-        note = f"write a number from {FEWEST_RESAMPLES} to {MOST_RESAMPLES}, such as '10000'"
+        return DEFAULT_RESAMPLES
+    if not MIN_RESAMPLES <= resamples <= MAX_RESAMPLES:
+        message = f"{resamples:,} draws are too {'few' if resamples < MIN_RESAMPLES else 'many'} for an interval"
+        note = f"write a number from {MIN_RESAMPLES} to {MAX_RESAMPLES}, such as '10000'"
         report.add("E302", measure.fields["bootstrap"].spot, message, note)
-        return RESAMPLES
+        return DEFAULT_RESAMPLES
     return resamples
 
 
@@ -600,8 +609,8 @@ def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
     if cell_count > 1:
         yield f"The others are compared with {plan.baseline.name}."
 
-    metrics = joined([metric.name for metric in plan.figures])
-    yield f"Figures: {metrics}, with {share_text(plan.confidence)} intervals over the runs."
+    metrics = join_with_and([metric.name for metric in plan.figures])
+    yield f"Figures: {metrics}, with {format_exact_share(plan.confidence)} intervals over the runs."
     if plan.warm_up_us is None:
         yield "The start of every run is left out of the figures as far as the run itself shows (MSER-5)."
     elif plan.warm_up_us:
@@ -614,57 +623,57 @@ def _describe_seeds(seeds: Sequence[int]) -> str:
     if len(seeds) > 2 and _are_consecutive(seeds):
         return f"{seeds[0]} to {seeds[-1]}"
     if len(seeds) <= 6:
-        return joined([str(seed) for seed in seeds])
+        return join_with_and([str(seed) for seed in seeds])
     return f"{seeds[0]}, {seeds[1]}, ... {seeds[-1]}"
 
 
-def compare_lines(plan: ComparisonPlan) -> Iterator[Line]:
+def write_comparison_lines(plan: ComparisonPlan) -> Iterator[YamlLine]:
     """Write the section `compare` as lines of a scenario file."""
-    yield Line("compare:", "compare")
+    yield YamlLine("compare:", "compare")
     yield from _write_axes(plan.axes)
     yield from _write_cell_changes(plan)
 
-    yield Line(f"  seeds: {_format_seeds(plan.seeds)}", "compare.seeds")
+    yield YamlLine(f"  seeds: {_format_seeds(plan.seeds)}", "compare.seeds")
     if plan.more_seeds:
-        seeds_by_cell = {quoted(name, in_flow=True): _format_seeds(seeds) for name, seeds in plan.more_seeds}
-        yield Line(f"  more_seeds: {in_braces(seeds_by_cell)}", "compare.more_seeds")
+        seeds_by_cell = {quote_if_needed(name, in_flow=True): _format_seeds(seeds) for name, seeds in plan.more_seeds}
+        yield YamlLine(f"  more_seeds: {format_inline_mapping(seeds_by_cell)}", "compare.more_seeds")
     if plan.needs:
-        yield Line(f"  needs: {quoted(plan.needs)}", "compare.needs")
-    yield Line(f"  baseline: {_format_cell(plan.baseline)}", "compare.baseline")
-    yield Line(f"  metrics: {format_inline_list([metric.name for metric in plan.figures])}", "compare.metrics")
+        yield YamlLine(f"  needs: {quote_if_needed(plan.needs)}", "compare.needs")
+    yield YamlLine(f"  baseline: {_format_cell(plan.baseline)}", "compare.baseline")
+    yield YamlLine(f"  metrics: {format_inline_list([metric.name for metric in plan.figures])}", "compare.metrics")
 
     if plan.plots:
-        yield Line("  plots:", "compare.plots")
+        yield YamlLine("  plots:", "compare.plots")
     for plot in plan.plots:
         along = f", along: {plot.along}" if plot.along else ""
         log = ", log: yes" if plot.log else ""
-        yield Line(f"    - {{x: {plot.x.name}, y: {plot.y.name}{along}{log}}}")
+        yield YamlLine(f"    - {{x: {plot.x.name}, y: {plot.y.name}{along}{log}}}")
 
 
-def _write_axes(axes: Sequence[Axis]) -> Iterator[Line]:
-    yield Line("  axes:", "compare.axes")
+def _write_axes(axes: Sequence[Axis]) -> Iterator[YamlLine]:
+    yield YamlLine("  axes:", "compare.axes")
     for axis in axes:
-        yield Line(f"    {axis.key}: {format_inline_list(axis.variants)}", f"compare.axes.{axis.key}")
+        yield YamlLine(f"    {axis.key}: {format_inline_list(axis.variants)}", f"compare.axes.{axis.key}")
 
     labelled_axes = [axis for axis in axes if axis.labels]
     if labelled_axes:
-        yield Line("  labels:", "compare.labels")
+        yield YamlLine("  labels:", "compare.labels")
     for axis in labelled_axes:
-        yield Line(f"    {axis.key}:", f"compare.labels.{axis.key}")
+        yield YamlLine(f"    {axis.key}:", f"compare.labels.{axis.key}")
         for variant, label in axis.labels:
-            yield Line(f"      {variant}: {quoted(label)}", f"compare.labels.{axis.key}.{variant}")
+            yield YamlLine(f"      {variant}: {quote_if_needed(label)}", f"compare.labels.{axis.key}.{variant}")
 
 
-def _write_cell_changes(plan: ComparisonPlan) -> Iterator[Line]:
+def _write_cell_changes(plan: ComparisonPlan) -> Iterator[YamlLine]:
     """Write `include` and `exclude`: how the plan's cells differ from all combinations of its variants."""
     combinations = _list_combinations(plan.axes)
     included_cells = [cell for cell in plan.cells if cell not in combinations]
     excluded_cells = [cell for cell in combinations if cell not in plan.cells]
     for key, cells in (("include", included_cells), ("exclude", excluded_cells)):
         if cells:
-            yield Line(f"  {key}:", f"compare.{key}")
+            yield YamlLine(f"  {key}:", f"compare.{key}")
         for cell in cells:
-            yield Line(f"    - {_format_cell(cell)}")
+            yield YamlLine(f"    - {_format_cell(cell)}")
 
 
 def _format_cell(cell: Cell) -> str:

@@ -22,7 +22,7 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import OPTION, Position
+from ipchain.problems import OVERRIDE_SOURCE, Position
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.reading.binding import (
     OFFICES,
@@ -35,13 +35,13 @@ from ipchain.scenario.reading.binding import (
     OneOf,
     Pair,
     Scalar,
-    build,
+    build_group_value,
+    document_defaults,
     read_fields,
-    with_defaults,
     write_fields,
 )
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, Value
-from ipchain.scenario.yaml.writing import Line, format_inline_list
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_list
 from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
 from ipchain.suggestions import format_short_list
@@ -114,7 +114,7 @@ def _build_cap_check(defaults: Settings, key: str) -> Check:
         cap_us = fields.setdefault(cap_field, default_cap_us)
         if cap_us < timeout_us:
             message = "the longest wait is shorter than the first one"
-            context.report.add("E603", block.position_of(f"{key}_cap"), message, "write a longer time")
+            context.report.add("E603", block.locate_key(f"{key}_cap"), message, "write a longer time")
 
     return check
 
@@ -123,7 +123,7 @@ def _check_raft(fields: Fields, block: ParsedMapping, context: Context) -> None:
     if fields.get("leader_returns") and "first_leader" not in block.key_positions:
         message = "nobody is named to whom the lead could return"
         note = "add 'first_leader', or take the key away"
-        context.report.add("E603", block.position_of("leader_returns"), message, note)
+        context.report.add("E603", block.locate_key("leader_returns"), message, note)
 
     defaults = RaftSettings()
     min_election_timeout_us, _ = fields.get("election_timeout_us", defaults.election_timeout_us)
@@ -131,14 +131,14 @@ def _check_raft(fields: Fields, block: ParsedMapping, context: Context) -> None:
         key = "election_timeout" if "election_timeout" in block.key_positions else "heartbeat"
         message = "the heartbeat is not shorter than the election timeout, so every leader would be unseated"
         note = "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'"
-        context.report.add("E603", block.position_of(key), message, note)
+        context.report.add("E603", block.locate_key(key), message, note)
 
 
 def _check_hotstuff(fields: Fields, block: ParsedMapping, context: Context) -> None:
     _build_cap_check(HotStuffSettings(), "pacemaker_timeout")(fields, block, context)
     if fields.get("leader_window", LEAST_WINDOW) < LEAST_WINDOW:
         message = "no leader would have time for a whole chain, and one silent office could stop the ledger"
-        context.report.add("E302", block.position_of("leader_window"), message, f"write {LEAST_WINDOW} or more")
+        context.report.add("E302", block.locate_key("leader_window"), message, f"write {LEAST_WINDOW} or more")
 
 
 _BLOCK_KEYS: Final = (
@@ -152,7 +152,9 @@ _STATUS_INTERVAL: Final = _declare_timer("status_interval", "how often status is
 
 
 def _declare_protocol(settings: type[Settings], *keys: Key, check: Check | None = None) -> Group:
-    return Group("consensus", with_defaults(settings, *_BLOCK_KEYS, _FIRST_LEADER, *keys), value=settings, check=check)
+    return Group(
+        "consensus", document_defaults(settings, *_BLOCK_KEYS, _FIRST_LEADER, *keys), value=settings, check=check
+    )
 
 
 _PROTOCOLS: Final[Mapping[str, Group]] = {
@@ -285,7 +287,7 @@ def _merge_protocol_keys() -> Iterator[Key]:
         yield key if len(models) == len(_PROTOCOLS) else replace(key, models=models)
 
 
-_RELAY_KEYS: Final = with_defaults(
+_RELAY_KEYS: Final = document_defaults(
     Consensus,
     Key(
         "relay_window",
@@ -329,7 +331,7 @@ CONSENSUS: Final = Group(
 )
 
 
-def members_of(top: ParsedMapping, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
+def list_consensus_members(top: ParsedMapping, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
     """List the initial members in file order: all `offices`, unless `consensus.members` lists some."""
     block = top.block("consensus")
     listed_members = block.values("members", str) if block else ()
@@ -367,7 +369,9 @@ def parse_consensus(
 
     protocol = _PROTOCOLS.get(model, _PLUGIN_PROTOCOL)
     extra_arguments = {} if model in _PROTOCOLS else {"plugin": plugin}
-    settings: Any = build(protocol, block, Context(report), **extra_arguments) or protocol.value(**extra_arguments)
+    settings: Any = build_group_value(protocol, block, Context(report), **extra_arguments) or protocol.value(
+        **extra_arguments
+    )
     if others_follow_hub:
         settings = replace(settings, first_leader=settings.first_leader or min(members))
         members = all_offices
@@ -385,10 +389,10 @@ def _check_member_count(model: str, members: tuple[OfficeId, ...], position: Pos
 
 def _check_foreign_settings(block: ParsedMapping, model: str, model_leaf: Leaf | None, report: ProblemReport) -> None:
     """Report settings that belong to other models."""
-    is_model_overridden = model_leaf is not None and model_leaf.spot.source.name == OPTION
+    is_model_overridden = model_leaf is not None and model_leaf.spot.source.name == OVERRIDE_SOURCE
     for key, position in block.key_positions.items():
         # `--set` drops the settings of the file's model; which ones a plugin keeps is known only here.
-        if is_model_overridden and position.source.name != OPTION:
+        if is_model_overridden and position.source.name != OVERRIDE_SOURCE:
             continue
         declaration = CONSENSUS.field(key)
         if declaration and declaration.models and model not in declaration.models:
@@ -414,7 +418,7 @@ def _check_first_leader(block: ParsedMapping, members: tuple[OfficeId, ...], rep
         report.add("E401", leader.spot, message, f"members: {format_short_list(members)}")
 
 
-def check_keys(top: ParsedMapping, model: str, report: ProblemReport) -> None:
+def check_consensus_key_changes(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report changes of consensus keys under a model without epochs: such keys change only between epochs."""
     if MODELS[model].next_epoch is not None:
         return
@@ -427,7 +431,7 @@ def check_keys(top: ParsedMapping, model: str, report: ProblemReport) -> None:
             report.add("E608", key_change.key_positions["role"], message, note)
 
 
-def check_queries(top: ParsedMapping, model: str, report: ProblemReport) -> None:
+def check_latest_queries(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report `latest: yes` under a model without linearizable reads."""
     for step in top.blocks("steps"):
         query = step.block("query")
@@ -436,7 +440,7 @@ def check_queries(top: ParsedMapping, model: str, report: ProblemReport) -> None
             report.add("E690", query.key_positions["latest"], message, "take 'latest' away, or write 'consensus: raft'")
 
 
-def consensus_lines(consensus: Consensus, office_count: int) -> Iterator[Line]:
+def write_consensus_lines(consensus: Consensus, office_count: int) -> Iterator[YamlLine]:
     """Write the section as lines of a scenario file. `members` is written only if some office is not a member."""
     texts = {"model": consensus.name} | write_fields(_BLOCK_KEYS, consensus.settings)
     if len(consensus.members) < office_count:
@@ -445,6 +449,6 @@ def consensus_lines(consensus: Consensus, office_count: int) -> Iterator[Line]:
     if consensus.alone_among:
         texts["alone"] = "yes"
     texts |= write_fields(_RELAY_KEYS, consensus)
-    yield Line("consensus:")
+    yield YamlLine("consensus:")
     for key, text in texts.items():
-        yield Line(f"  {key}: {text}", f"consensus.{key}")
+        yield YamlLine(f"  {key}: {text}", f"consensus.{key}")

@@ -18,13 +18,22 @@ from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
 from ipchain.problems import has_errors, truncate
-from ipchain.scenario.reading.binding import Context, Group, Key, MappingOf, Scalar, build, with_defaults, write_fields
-from ipchain.scenario.reading.figures import cost_text
+from ipchain.scenario.reading.binding import (
+    Context,
+    Group,
+    Key,
+    MappingOf,
+    Scalar,
+    build_group_value,
+    document_defaults,
+    write_fields,
+)
+from ipchain.scenario.reading.figures import format_cpu_time
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.reading.reader import Reader
-from ipchain.scenario.sections.network import Fetch
-from ipchain.scenario.yaml.tree import tree_and_problems
-from ipchain.scenario.yaml.writing import Line, in_braces, yes_no
+from ipchain.scenario.reading.reader import TreeReader
+from ipchain.scenario.sections.network import FileFetcher
+from ipchain.scenario.yaml.tree import parse_tree
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping, format_yes_no
 from ipchain.structs import replaceable
 from ipchain.suggestions import did_you_mean, format_short_list
 
@@ -55,7 +64,7 @@ MESSAGE_KINDS: Final[Mapping[str, tuple[str, ...]]] = {
 }  # fmt: skip
 """The messages of each protocol, as traces name them. A test compares them with the kinds on the wire."""
 
-MOST_REQUEST_BYTES: Final = 30_000
+MAX_REQUEST_BYTES: Final = 30_000
 """An entry with a request of this size still fits the mempool's limit."""
 
 
@@ -152,7 +161,7 @@ COSTS: Final = Group(
 
 CLIENTS: Final = Group(
     "clients",
-    with_defaults(
+    document_defaults(
         ClientLine,
         Key("delay", Scalar("duration"), "between a client and its office, one way", default="0 s"),
         Key(
@@ -180,10 +189,10 @@ def parse_clients(top: ParsedMapping, context: Context) -> ClientLine | None:
     block = top.block("clients")
     if block is None:
         return None
-    client_link = cast("ClientLine", build(CLIENTS, block, context))
-    if client_link.request_bytes > MOST_REQUEST_BYTES:
+    client_link = cast("ClientLine", build_group_value(CLIENTS, block, context))
+    if client_link.request_bytes > MAX_REQUEST_BYTES:
         message = "such a request does not fit into an entry"
-        context.report.add("E302", block.position_of("request"), message, f"write at most '{MOST_REQUEST_BYTES} B'")
+        context.report.add("E302", block.locate_key("request"), message, f"write at most '{MAX_REQUEST_BYTES} B'")
     return client_link
 
 
@@ -203,7 +212,7 @@ def parse_signature_sizes(top: ParsedMapping, report: ProblemReport) -> Signatur
 
 
 def parse_costs(
-    top: ParsedMapping, fetch: Fetch, model: str, plugins: tuple[Plugin, ...], report: ProblemReport
+    top: ParsedMapping, fetch: FileFetcher, model: str, plugins: tuple[Plugin, ...], report: ProblemReport
 ) -> Costs | None:
     """Parse `costs`, on top of the costs file that it names, which `fetch` reads.
 
@@ -232,7 +241,7 @@ def parse_costs(
     return costs
 
 
-def _read_costs_file(block: ParsedMapping, fetch: Fetch, report: ProblemReport) -> ParsedMapping | None:
+def _read_costs_file(block: ParsedMapping, fetch: FileFetcher, report: ProblemReport) -> ParsedMapping | None:
     """Read the file that `costs.file` names. None if there is none, or it cannot be parsed."""
     path = block.leaf("file")
     if path is None:
@@ -241,11 +250,11 @@ def _read_costs_file(block: ParsedMapping, fetch: Fetch, report: ProblemReport) 
     if content is None:
         return None
 
-    tree, problems = tree_and_problems(content, path.text)
+    tree, problems = parse_tree(content, path.text)
     report.problems.extend(problems)
     if tree is None or has_errors(problems):
         return None
-    value = Reader(report, COSTS).value(tree, _COSTS_FILE, path.text, tree.spot)
+    value = TreeReader(report, COSTS).value(tree, _COSTS_FILE, path.text, tree.spot)
     return value if isinstance(value, ParsedMapping) else None
 
 
@@ -286,46 +295,48 @@ def _check_message_kinds(block: ParsedMapping, model: str, plugins: tuple[Plugin
             message = f"'{truncate(name)}' is not a kind of message"
             note = did_you_mean(name, model_kinds) or did_you_mean(name, sorted(all_kinds))
             advice = f"Known under {model}: {format_short_list(model_kinds, 110)}."
-            report.add("E205", messages.position_of(name), message, note, advice)
+            report.add("E205", messages.locate_key(name), message, note, advice)
 
 
-def prices_text(prices: Prices) -> dict[str, str]:
+def format_prices(prices: Prices) -> dict[str, str]:
     """Format the stated costs as a scenario file writes them, by key."""
-    return {key.key: cost_text(prices[key.key]) for key in _COST_KEYS if key.key in prices}
+    return {key.key: format_cpu_time(prices[key.key]) for key in _COST_KEYS if key.key in prices}
 
 
-def costs_text(costs: Costs) -> str:
+def format_costs_inline(costs: Costs) -> str:
     """Format all stated costs on one line."""
-    texts = prices_text(costs.general)
+    texts = format_prices(costs.general)
     if costs.multicast:
         texts["multicast"] = "yes"
     for name, prices in {**costs.messages, **costs.offices}.items():
-        texts[name] = in_braces(prices_text(prices))
-    return in_braces(texts)
+        texts[name] = format_inline_mapping(format_prices(prices))
+    return format_inline_mapping(texts)
 
 
-def clients_text(clients: ClientLine) -> str:
+def format_client_link(clients: ClientLine) -> str:
     """Format the link to clients as a scenario file writes it."""
-    return in_braces(write_fields(CLIENTS.fields, clients))
+    return format_inline_mapping(write_fields(CLIENTS.fields, clients))
 
 
-def cost_lines(costs: Costs | None, clients: ClientLine | None, sizes: SignatureSizes | None = None) -> Iterator[Line]:
+def write_cost_lines(
+    costs: Costs | None, clients: ClientLine | None, sizes: SignatureSizes | None = None
+) -> Iterator[YamlLine]:
     """Write `costs` and `clients` as lines of a scenario file. A costs file is inlined, so the text needs no file."""
     if costs is not None or sizes is not None:
-        yield Line("costs:", "costs")
+        yield YamlLine("costs:", "costs")
     if sizes is not None:
         for size_key in _SIZE_KEYS:
-            yield Line(f"  {size_key.key}: {getattr(sizes, size_key.key)} B")
+            yield YamlLine(f"  {size_key.key}: {getattr(sizes, size_key.key)} B")
 
     if costs is not None:
-        for key, text in prices_text(costs.general).items():
-            yield Line(f"  {key}: {text}")
-        yield Line(f"  multicast: {yes_no(value=costs.multicast)}")
+        for key, text in format_prices(costs.general).items():
+            yield YamlLine(f"  {key}: {text}")
+        yield YamlLine(f"  multicast: {format_yes_no(value=costs.multicast)}")
         for key, table in (("messages", costs.messages), ("offices", costs.offices)):
             if table:
-                yield Line(f"  {key}:")
+                yield YamlLine(f"  {key}:")
             for name, prices in table.items():
-                yield Line(f"    {name}: {in_braces(prices_text(prices))}")
+                yield YamlLine(f"    {name}: {format_inline_mapping(format_prices(prices))}")
 
     if clients is not None:
-        yield Line(f"clients: {clients_text(clients)}", "clients")
+        yield YamlLine(f"clients: {format_client_link(clients)}", "clients")

@@ -4,10 +4,10 @@ from typing import Final
 
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import DatedBy
-from ipchain.scenario.reading.binding import ByForm, Context, Fields, Group, Key, OneOf, Scalar, build
-from ipchain.scenario.reading.figures import term_text
+from ipchain.scenario.reading.binding import ByForm, Context, Fields, Group, Key, OneOf, Scalar, build_group_value
+from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
-from ipchain.scenario.yaml.writing import in_braces
+from ipchain.scenario.yaml.writing import format_inline_mapping
 
 _MODELS: Final = OneOf(
     "way to date an act",
@@ -43,13 +43,17 @@ _GROUP: Final = Group(
 def _read_dated_by(parsed: Leaf | ParsedMapping, context: Context) -> DatedBy | None:
     if isinstance(parsed, Leaf):
         return DatedBy("order" if parsed.text == "order" else "receipt")
-    dated_by: DatedBy | None = build(_GROUP, parsed, context)
+    dated_by: DatedBy | None = build_group_value(_GROUP, parsed, context)
     return dated_by
 
 
 def _write_dated_by(dated_by: DatedBy) -> str:
     limit = dated_by.at_most
-    return dated_by.model if limit is None else in_braces({"model": dated_by.model, "at_most": term_text(limit)})
+    return (
+        dated_by.model
+        if limit is None
+        else format_inline_mapping({"model": dated_by.model, "at_most": format_legal_term(limit)})
+    )
 
 
 DATED_BY: Final = Key(

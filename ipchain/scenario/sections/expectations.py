@@ -1,7 +1,7 @@
 """The `expect` section of a scenario file: the checks that a run must pass, and how each is read and written.
 
 An `Expectation` is one check, such as `Always`, `Outcome` or `Limit`, with modifiers such as a deadline or a severity.
-`CHECK` declares the keys of them all.
+`EXPECTATION` declares the keys of them all.
 
 Not here: the names of guarantees (`guarantee_words`), checks on the law (`law_expectations`), and evaluating the checks
 on a run (`ipchain.checkers`).
@@ -22,7 +22,7 @@ from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.tally import Outcome as Result
 from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue
-from ipchain.rights.certificates import OUTDATED
+from ipchain.rights.certificates import OUTDATED_REASONS
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.reading.binding import (
@@ -38,32 +38,36 @@ from ipchain.scenario.reading.binding import (
     OneOf,
     Pair,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
     read_chosen_key,
     read_fields,
     read_offices,
     write_fields,
     write_value,
 )
-from ipchain.scenario.reading.figures import decimal_text, share_text
+from ipchain.scenario.reading.figures import format_decimal, format_exact_share
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
-from ipchain.scenario.sections.comparison import where_of
+from ipchain.scenario.sections.comparison import read_cell_filter
 from ipchain.scenario.sections.following import FITS, Fits
-from ipchain.scenario.sections.governance import DECISIONS, OFFICES_OR_NONE, distinct_offices
-from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS as AGREE_AFTER_FAULTS  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.guarantee_words import ANY_GUARANTEE as ANY_GUARANTEE  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.guarantee_words import BREACHES as BREACHES  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.guarantee_words import BUILT_IN as BUILT_IN  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.guarantee_words import GUARANTEES as GUARANTEES  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES as LINK_GUARANTEES  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.guarantee_words import NEVER as NEVER  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.governance import DECISION_WORDS, OFFICES_OR_NONE, declare_office_list_key
+from ipchain.scenario.sections.guarantee_words import (
+    AGREE_AFTER_FAULTS,
+    BREACHES,
+    GUARANTEE_BY_BREACH,
+    GUARANTEE_DESCRIPTIONS,
+)
 from ipchain.scenario.sections.law_expectations import LAW_CHECKS, LawCheck
-from ipchain.scenario.sections.metric_bounds import bound_for as bound_for  # noqa: PLC0414 - moved
-from ipchain.scenario.sections.metric_bounds import format_metric_bound, is_amount_per_period
-from ipchain.scenario.sections.metric_words import ANY_METRIC, PER_YEAR, STATS
-from ipchain.scenario.sections.steps import ON_LEDGER, OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
-from ipchain.scenario.yaml.writing import Line, entry_lines, format_inline_list, in_braces, quoted
-from ipchain.sentences.reasons import OF_REGISTERS, OF_REQUESTS, OF_VOTES, UNREAD
+from ipchain.scenario.sections.metric_bounds import format_metric_bound, is_amount_per_period, parse_metric_bound
+from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS, YEARLY_METRIC_NAMES
+from ipchain.scenario.sections.steps import ON_LEDGER, OUTCOME_WORDS, OUTCOMES_BY_VERB, STEP, VOTE_RESULTS, assign_ids
+from ipchain.scenario.yaml.writing import (
+    YamlLine,
+    format_entry_lines,
+    format_inline_list,
+    format_inline_mapping,
+    quote_if_needed,
+)
+from ipchain.sentences.reasons import REGISTER_REASONS, REQUEST_REASONS, UNREAD_TEXT_REASONS, VOTE_REASONS
 from ipchain.structs import replaceable
 
 
@@ -200,7 +204,7 @@ class Runs(Struct, frozen=True):
 ALL_RUNS: Final = Runs()
 
 
-def is_needed(severity: str, *, strict: bool = False) -> bool:
+def decides_verdict(severity: str, *, strict: bool = False) -> bool:
     """Return whether a check of this severity decides the verdict: `must` always does, `should` only if `strict`."""
     return strict or severity == "must"
 
@@ -239,11 +243,11 @@ class Expectation(Struct, frozen=True):
     """From `answers.central`: the office that keeps a central database when the scenario is rerun with one."""
 
 
-_BREACH_BY_GUARANTEE: Final[Mapping[str, str]] = {guarantee: event for event, guarantee in NEVER.items()}
+_BREACH_BY_GUARANTEE: Final[Mapping[str, str]] = {guarantee: event for event, guarantee in GUARANTEE_BY_BREACH.items()}
 
-BOUNDS: Final = ("below", "at_most", "above", "at_least", "exactly", "between")
+BOUND_KEYS: Final = ("below", "at_most", "above", "at_least", "exactly", "between")
 
-STATUSES: Final[Mapping[str, str]] = MappingProxyType(
+RIGHT_STATUSES: Final[Mapping[str, str]] = MappingProxyType(
     {state.value: f"the life-cycle state '{state.value}'" for state in State if state.value}
 )
 
@@ -287,7 +291,7 @@ def _read_runs(leaf: Leaf, context: Context) -> Runs:
 
 
 def _write_runs(runs: Runs) -> str:
-    amount = share_text(runs.share) if runs.least is None else runs.least
+    amount = format_exact_share(runs.share) if runs.least is None else runs.least
     return f"at least {amount}"
 
 
@@ -338,7 +342,7 @@ def _check_windows_of_metric(expectation: ParsedMapping, report: ProblemReport) 
     """Report time windows on a metric that is measured over the whole run."""
     limit = expectation.block("limit")
     name = limit.get("metric", str) if limit else None
-    if name is None or not ANY_METRIC[name].is_whole_run:
+    if name is None or not ALL_METRICS[name].is_whole_run:
         return
     for key in _WINDOW_KEYS:
         # A resolved file may state the default, `outside_faults: no`.
@@ -356,9 +360,11 @@ def _check_outcome(fields: Fields, details: ParsedMapping, context: Context) -> 
     outcome = fields.get("outcome")
     if outcome is None:
         return
-    if step is not None and outcome not in OUTCOMES[step.verb]:
+    if step is not None and outcome not in OUTCOMES_BY_VERB[step.verb]:
         message = f"a step with '{step.verb}' never ends as '{outcome}'"
-        context.report.add("E205", details.fields["is"].spot, message, f"write one of {', '.join(OUTCOMES[step.verb])}")
+        context.report.add(
+            "E205", details.fields["is"].spot, message, f"write one of {', '.join(OUTCOMES_BY_VERB[step.verb])}"
+        )
 
     # A registration can succeed and still lose its priority, for a reason.
     is_registration = step is not None and step.verb == "register"
@@ -421,7 +427,7 @@ def _write_eventually(check: Eventually) -> str:
             leader = check.offices[0] if len(check.offices) == 1 else "any"
             return f"{{leader: {leader}}}"
         case "entry":
-            return f"{{entry: {quoted(check.entry)}, at_offices: {format_inline_list(check.offices)}}}"
+            return f"{{entry: {quote_if_needed(check.entry)}, at_offices: {format_inline_list(check.offices)}}}"
         case _:
             assert_never(check.what)
 
@@ -479,13 +485,13 @@ def _check_power(_fields: Fields, details: ParsedMapping, context: Context) -> N
 def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
     report = context.report
     name = details.get("metric", str)
-    bound_keys = [key for key in BOUNDS if key in details.key_positions]
+    bound_keys = [key for key in BOUND_KEYS if key in details.key_positions]
     if not bound_keys:
         report.add("E203", details.spot, "the limit has no bound", "write 'below: ...' or 'at_least: ...'")
     if name is None or len(bound_keys) != 1:
         return None
 
-    metric = ANY_METRIC[name]
+    metric = ALL_METRICS[name]
     for key, is_supported in (("of", metric.by_verb), ("at_office", metric.by_office)):
         if key in details.key_positions and not is_supported:
             message = f"'{name}' is one figure for the whole run; '{key}' cannot narrow it"
@@ -515,7 +521,7 @@ def _add_bounds(limit: Limit, details: ParsedMapping, key: str, report: ProblemR
         return None
 
     share_of_before = _SHARE_OF_BEFORE.fullmatch(leaves[0].text) if key != "between" else None
-    if share_of_before and ANY_METRIC[limit.metric].is_whole_run:
+    if share_of_before and ALL_METRICS[limit.metric].is_whole_run:
         message = f"'{limit.metric}' is measured over the whole run, so it has no value before a window"
         report.add("E209", leaves[0].spot, message, "write a fixed bound")
         return None
@@ -529,12 +535,12 @@ def _add_bounds(limit: Limit, details: ParsedMapping, key: str, report: ProblemR
 
     # A bound such as `2 GB / year` selects the yearly counterpart of the metric. Zero fits either.
     yearly_flags = [is_amount_per_period(leaf.text) for leaf in leaves if leaf.text != "0"]
-    if limit.metric in PER_YEAR and any(yearly_flags):
+    if limit.metric in YEARLY_METRIC_NAMES and any(yearly_flags):
         if not all(yearly_flags):
             message = "one bound is for a year, and the other for the run"
             report.add("E309", details.fields[key].spot, message, "write '/ year' after both, or after neither")
             return None
-        limit = replace(limit, metric=PER_YEAR[limit.metric])
+        limit = replace(limit, metric=YEARLY_METRIC_NAMES[limit.metric])
 
     match key:
         case "below":
@@ -559,7 +565,7 @@ def _parse_valid_bounds(leaves: list[Leaf], metric: str, report: ProblemReport) 
     """Parse bounds in the unit of the metric. Invalid ones are reported and left out."""
     bounds = []
     for leaf in leaves:
-        bound = bound_for(leaf.text, metric)
+        bound = parse_metric_bound(leaf.text, metric)
         if isinstance(bound, InvalidValue):
             report.add_invalid(bound, leaf.spot)
         else:
@@ -575,7 +581,7 @@ def _write_limit(limit: Limit) -> str:
         "at_office": limit.at_office,
         **_write_bounds(limit),
     }
-    return in_braces({key: text for key, text in texts.items() if text})
+    return format_inline_mapping({key: text for key, text in texts.items() if text})
 
 
 def _write_bounds(limit: Limit) -> Mapping[str, str]:
@@ -595,20 +601,20 @@ def _format_bound(bound: Fraction | None, limit: Limit) -> str:
     if bound is None:
         return ""
     if limit.of_before:
-        return f"{decimal_text(bound * 100)} % of before"
-    return format_metric_bound(bound, ANY_METRIC[limit.metric].unit)
+        return f"{format_decimal(bound * 100)} % of before"
+    return format_metric_bound(bound, ALL_METRICS[limit.metric].unit)
 
 
 # ---- the keys of an expectation -----------------------------------------------------------------
 
-GUARANTEE_WORDS: Final = OneOf("guarantee", ANY_GUARANTEE, takes_plugins=True)
+GUARANTEE_WORDS: Final = OneOf("guarantee", GUARANTEE_DESCRIPTIONS, takes_plugins=True)
 METRIC_WORDS: Final = OneOf(
     "metric",
-    {name: metric.meaning for name, metric in ANY_METRIC.items()},
-    frozenset((name for name, metric in ANY_METRIC.items() if metric.unavailable)),
+    {name: metric.meaning for name, metric in ALL_METRICS.items()},
+    frozenset((name for name, metric in ALL_METRICS.items() if metric.unavailable)),
     takes_plugins=True,
 )
-CHECK: Final = Choice(
+EXPECTATION: Final = Choice(
     "expectation",
     "check",
     "An expectation has exactly one check, for example always, outcome, eventually, limit.",
@@ -650,7 +656,7 @@ CHECK: Final = Choice(
             "where",
             MappingOf(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=ListOf(Scalar("axis-cell")))),
             "only in these cells of a comparison",
-            read=lambda block, _: tuple(where_of(block).items()),
+            read=lambda block, _: tuple(read_cell_filter(block).items()),
         ),
         Key(
             "runs",
@@ -673,10 +679,10 @@ CHECK: Final = Choice(
             "never",
             OneOf("event", BREACHES),
             "an event does not happen",
-            read=lambda leaf, _: Always(NEVER[leaf.text]),
+            read=lambda leaf, _: Always(GUARANTEE_BY_BREACH[leaf.text]),
             write=lambda check: _BREACH_BY_GUARANTEE[check.guarantee],
         ),
-        dataclass_key(
+        make_dataclass_key(
             "outcome",
             Outcome,
             "a step ends in a certain way",
@@ -687,10 +693,10 @@ CHECK: Final = Choice(
                 OneOf(
                     "reason",
                     {
-                        **UNREAD,
-                        **OF_VOTES,
-                        **OF_REGISTERS,
-                        **{code: OF_REQUESTS[code] for code in (*OUTDATED, "differs-from-own-ledger")},
+                        **UNREAD_TEXT_REASONS,
+                        **VOTE_REASONS,
+                        **REGISTER_REASONS,
+                        **{code: REQUEST_REASONS[code] for code in (*OUTDATED_REASONS, "differs-from-own-ledger")},
                     },
                 ),
                 "the reason for a refusal, a lost priority or an outdated certificate",
@@ -725,14 +731,14 @@ CHECK: Final = Choice(
             read=_read_eventually,
             write=_write_eventually,
         ),
-        dataclass_key(
+        make_dataclass_key(
             "at_end",
             AtEnd,
             "it is true when the run is over",
             Key("right", Scalar("right"), "the right that is looked at"),
             Key("owner", Scalar("party"), "its owner of record"),
             Key("licensees", ListOf(Scalar("party"), least=0), "all its licensees"),
-            Key("status", OneOf("status of a right", STATUSES), "its state in the register"),
+            Key("status", OneOf("status of a right", RIGHT_STATUSES), "its state in the register"),
             Key("office", Scalar("office"), "the office that is looked at"),
             Key("state", OneOf("state of an office", OFFICE_STATES), "its state"),
             Key("at_offices", OFFICES, "where one looks", default="all", read=read_offices),
@@ -758,7 +764,7 @@ CHECK: Final = Choice(
                     Key("stat", OneOf("statistic", STATS), "the statistic of it", default="the metric's own"),
                     Key(
                         "of",
-                        OneOf("verb", {word.key: word.meaning for word in STEP.words if word.key in OUTCOMES}),
+                        OneOf("verb", {word.key: word.meaning for word in STEP.words if word.key in OUTCOMES_BY_VERB}),
                         "only requests with this verb",
                         default="all",
                     ),
@@ -770,25 +776,25 @@ CHECK: Final = Choice(
                     Key("exactly", Scalar("bound"), "neither more nor less"),
                     Key("between", Pair(Scalar("bound")), "from one to the other, both included"),
                 ),
-                exclusive=(BOUNDS,),
+                exclusive=(BOUND_KEYS,),
             ),
             "a figure stays within bounds",
             read=_read_limit,
             write=_write_limit,
         ),
-        dataclass_key(
+        make_dataclass_key(
             "decision",
             Decision,
             "a proposal is adopted, rejected or lapses",
             Key("proposal", Scalar("step"), "the step that proposed it", required=True),
-            Key("is", RESULTS, "its result", required=True, attribute="outcome"),
+            Key("is", VOTE_RESULTS, "its result", required=True, attribute="outcome"),
         ),
-        dataclass_key(
+        make_dataclass_key(
             "power",
             Power,
             "who can decide, and who can block, at the end",
-            Key("decision", DECISIONS, "only for this kind of decision", default="every kind"),
-            distinct_offices("veto_players", OFFICES_OR_NONE, "exactly these can block alone"),
+            Key("decision", DECISION_WORDS, "only for this kind of decision", default="every kind"),
+            declare_office_list_key("veto_players", OFFICES_OR_NONE, "exactly these can block alone"),
             Key("max_share", Scalar("share"), "no office has more of the power (Shapley-Shubik)"),
             Key("min_to_block", Scalar("whole"), "fewer offices cannot block"),
             Key("min_to_decide", Scalar("whole"), "fewer offices cannot decide, even if all others stay away"),
@@ -819,19 +825,19 @@ CHECK: Final = Choice(
 def parse_expectations(top: ParsedMapping, context: Context) -> tuple[Expectation, ...]:
     """Parse the entries under `expect`, in file order. Invalid ones are reported and left out."""
     expectations = []
-    for expectation_id, block in with_ids(top.blocks("expect"), "check"):
+    for expectation_id, block in assign_ids(top.blocks("expect"), "check"):
         _check_time_keys(block, context.report)
         fields: Fields = {"id": expectation_id, "severity": "must", "workstream": "", "why": "", "say": ""}
-        fields |= read_fields(CHECK.common, block, context)
-        if check := read_chosen_key(CHECK, block, context):
+        fields |= read_fields(EXPECTATION.common, block, context)
+        if check := read_chosen_key(EXPECTATION, block, context):
             kind = cast("CheckKind", block.word)
             expectations.append(Expectation(kind=kind, check=check, line=block.spot.line, **fields))
     return tuple(expectations)
 
 
-def expectation_lines(expectation: Expectation) -> Iterator[Line]:
+def write_expectation_lines(expectation: Expectation) -> Iterator[YamlLine]:
     """Write an expectation as lines of a scenario file, with its sentence as a comment."""
-    common_texts = write_fields(CHECK.common, expectation)
-    check_text = write_value(CHECK.word(expectation.kind), expectation.check)
+    common_texts = write_fields(EXPECTATION.common, expectation)
+    check_text = write_value(EXPECTATION.word(expectation.kind), expectation.check)
     texts = {"id": common_texts["id"], expectation.kind: check_text, **common_texts}
-    return entry_lines(texts, expectation.line, id=expectation.required)
+    return format_entry_lines(texts, expectation.line, id=expectation.required)

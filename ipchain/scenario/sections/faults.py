@@ -14,11 +14,11 @@ from typing import Any, Final, Literal, cast
 
 from msgspec import Struct
 
-from ipchain.adversary.catalogue import DECEITS, is_possible_under
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.scenario.data.offices import INVENTED_CODES, is_real
+from ipchain.scenario.data.offices import INVENTED_CODES, is_real_office
 from ipchain.scenario.reading.binding import (
     ByForm,
     Choice,
@@ -31,18 +31,18 @@ from ipchain.scenario.reading.binding import (
     OneOf,
     Pair,
     Scalar,
-    build,
-    dataclass_key,
+    build_group_value,
+    document_defaults,
+    make_dataclass_key,
     read_chosen_key,
-    with_defaults,
     write_fields,
     write_value,
 )
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, leaves
-from ipchain.scenario.reading.scalars import Random, Slowing
-from ipchain.scenario.sections.network import link_key
-from ipchain.scenario.sections.steps import KEY_ROLE, ON_LEDGER, REACHES, Reaches, with_ids
-from ipchain.scenario.yaml.writing import Line, entry_lines, format_inline_list, in_braces
+from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
+from ipchain.scenario.reading.scalars import RandomOffices, Slowdown
+from ipchain.scenario.sections.network import declare_link_key
+from ipchain.scenario.sections.steps import KEY_ROLE, ON_LEDGER, REACHES, Reaches, assign_ids
+from ipchain.scenario.yaml.writing import YamlLine, format_entry_lines, format_inline_list, format_inline_mapping
 from ipchain.sentences.sentence import Section
 from ipchain.structs import replaceable
 from ipchain.suggestions import format_short_list
@@ -79,7 +79,7 @@ class Partition(Struct, frozen=True):
     every_us: Micros = 0
 
 
-Boundary = Literal["before-persist", "after-persist", "half-sent", "before-apply", "after-apply"]
+CrashBoundary = Literal["before-persist", "after-persist", "half-sent", "before-apply", "after-apply"]
 """A point in an office's processing at which it can be made to crash; `FAULT` documents each."""
 
 
@@ -91,7 +91,7 @@ class Crash(Struct, frozen=True):
     """
 
     target: Target
-    at: Boundary | None = None
+    at: CrashBoundary | None = None
 
 
 @replaceable
@@ -347,7 +347,7 @@ class Chaos(Struct, frozen=True):
     ledger: str = ""
 
 
-ANY_KIND: Final[tuple[FaultKind, ...]] = (
+DEFAULT_CHAOS_KINDS: Final[tuple[FaultKind, ...]] = (
     "partition", "crash", "pause", "slow", "lose", "duplicate", "reorder", "clog", "skew",
 )  # fmt: skip
 """The default kinds for `chaos`: live runs support them, and they do no lasting damage."""
@@ -359,10 +359,10 @@ ANY_KIND: Final[tuple[FaultKind, ...]] = (
 def _read_target(parsed: Value, context: Context) -> Target | None:
     """Read an office, a list of offices or a role. None for a list without a valid office."""
     if not isinstance(parsed, Leaf):
-        offices = dict.fromkeys(OfficeId(leaf.text) for leaf in leaves(parsed))
+        offices = dict.fromkeys(OfficeId(leaf.text) for leaf in iter_leaves(parsed))
         return tuple(offices) or None
 
-    if isinstance(parsed.value, Random):
+    if isinstance(parsed.value, RandomOffices):
         drawn_count = parsed.value.count
         office_count = len(context.offices)
         if 0 < office_count < drawn_count:
@@ -389,30 +389,30 @@ def _read_pause(parsed: Value, context: Context) -> Pause | None:
 
 def _read_crash(parsed: Value, context: Context) -> object:
     if isinstance(parsed, ParsedMapping):
-        return build(_CRASH, parsed, context)
+        return build_group_value(_CRASH, parsed, context)
     target = _read_target(parsed, context)
     return Crash(target) if target else None
 
 
 def _write_crash(crash: Crash) -> str:
-    return in_braces(write_fields(_CRASH.fields, crash)) if crash.at else _write_target(crash.target)
+    return format_inline_mapping(write_fields(_CRASH.fields, crash)) if crash.at else _write_target(crash.target)
 
 
 def _read_partition(parsed: ParsedList | ParsedMapping, context: Context) -> object:
     if isinstance(parsed, ParsedMapping):
-        return build(_PARTITION, parsed, context)
+        return build_group_value(_PARTITION, parsed, context)
     return Partition(_read_groups(parsed, context))
 
 
 def _write_partition(partition: Partition) -> str:
     texts = write_fields(_PARTITION.fields, partition)
-    return texts["groups"] if set(texts) == {"groups"} else in_braces(texts)
+    return texts["groups"] if set(texts) == {"groups"} else format_inline_mapping(texts)
 
 
 def _read_groups(parsed: ParsedList, context: Context) -> tuple[tuple[OfficeId, ...], ...]:
     """Read the groups of a partition. Report an office that is not in exactly one."""
     grouped_offices: set[str] = set()
-    for member in leaves(parsed):
+    for member in iter_leaves(parsed):
         if member.text in grouped_offices:
             context.report.add("E409", member.spot, f"{member.text} stands in two groups", "take one of the two away")
         grouped_offices.add(member.text)
@@ -423,7 +423,7 @@ def _read_groups(parsed: ParsedList, context: Context) -> tuple[tuple[OfficeId, 
         office = ungrouped_offices[0]
         note = f"add it to a group, or write another: [{office}]"
         context.report.add("E409", parsed.spot, f"{office} stands in no group", note)
-    return tuple(tuple(OfficeId(member.text) for member in leaves(group)) for group in parsed.items)
+    return tuple(tuple(OfficeId(member.text) for member in iter_leaves(group)) for group in parsed.items)
 
 
 def _check_partition(fields: Fields, block: ParsedMapping, context: Context) -> None:
@@ -472,8 +472,8 @@ def _check_slow(fields: Fields, block: ParsedMapping, context: Context) -> None:
     if "office" not in block.key_positions and "link" not in block.key_positions:
         report.add("E203", block.spot, "'slow' needs an office or a link", "write 'office: EM' or 'link: [EM, AU]'")
 
-    delay = block.get("delay", Slowing)
-    if delay == Slowing():
+    delay = block.get("delay", Slowdown)
+    if delay == Slowdown():
         message = "a fault that delays no message is none"
         report.add("E302", block.fields["delay"].spot, message, "write '+200 ms' or 'x 5'")
     if delay is not None and fields.get("is_uneven") and not delay.plus_us:
@@ -500,7 +500,7 @@ def _check_skew(_fields: Fields, block: ParsedMapping, context: Context) -> None
 
 def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> None:
     """Report a real office as the target: only invented offices are shown as dishonest."""
-    if "office" in fields and is_real(fields["office"]):
+    if "office" in fields and is_real_office(fields["office"]):
         message = f"{fields['office']} is a real office, and no real office is shown lying"
         note = "let an invented one lie: QM to QY are free"
         advice = _suggest_invented_office(fields["office"], context.offices)
@@ -513,7 +513,7 @@ def _suggest_invented_office(real_office: OfficeId, offices: tuple[OfficeId, ...
     entries = []
     for office in offices:
         if office != real_office:
-            details = "{}" if is_real(office) else "{...}"
+            details = "{}" if is_real_office(office) else "{...}"
             entries.append(f"{office}: {details}")
     entries.append(f"{free_code}: {{name: Examplia, near: {real_office}}}")
     return (
@@ -532,7 +532,7 @@ def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None
         context.report.add("E209", block.key_positions["signers"], message, "write 'what: lying', or take it away")
 
     for signer in block.items("signers"):
-        if isinstance(signer, Leaf) and is_real(signer.text):
+        if isinstance(signer, Leaf) and is_real_office(signer.text):
             message = f"{signer.text} is a real office, and no real office is shown lying"
             context.report.add("E605", signer.spot, message, "let an invented one lie, or let its key be stolen")
 
@@ -582,7 +582,7 @@ def _declare_target_key(key: str, meaning: str, attribute: str = "") -> Key:
 
 
 def _declare_message_fault(name: str, meaning: str, *extra_keys: Key) -> Key:
-    return dataclass_key(
+    return make_dataclass_key(
         name, MessageFault, meaning, _OFFICE, _LINK, _SHARE, *extra_keys, exclusive=(("office", "link"),)
     )
 
@@ -590,7 +590,7 @@ def _declare_message_fault(name: str, meaning: str, *extra_keys: Key) -> Key:
 _OFFICE: Final = _declare_target_key("office", "the office, or leader, minority, random 1", "target")
 _REQUIRED_OFFICE: Final = replace(_OFFICE, required=True)
 _ONE_OFFICE: Final = Key("office", Scalar("office"), "the office", required=True)
-_LINK: Final = link_key("link", "the two offices at its ends")
+_LINK: Final = declare_link_key("link", "the two offices at its ends")
 _SHARE: Final = Key(
     "share",
     Scalar("share"),
@@ -602,7 +602,7 @@ _SPREAD: Final = Key("spread", Scalar("duration"), "how much later", always=True
 _GROUPS: Final = ListOf(ListOf(Scalar("office")), least=2)
 _PARTITION: Final = Group(
     "partition",
-    with_defaults(
+    document_defaults(
         Partition,
         _declare_target_key("isolate", "who is cut off from all others"),
         Key("groups", _GROUPS, "the same as a list of groups", read=_read_groups),
@@ -661,7 +661,9 @@ CHAOS_KINDS: Final = {
 }
 
 BEHAVIOURS: Final = Section("behaviours")
-_BEHAVIOUR: Final = OneOf("dishonest behaviour", {name: BEHAVIOURS[name] for name in DECEITS}, takes_plugins=True)
+_BEHAVIOUR: Final = OneOf(
+    "dishonest behaviour", {name: BEHAVIOURS[name] for name in BYZANTINE_BEHAVIOURS}, takes_plugins=True
+)
 _CHAOS: Final = Group(
     "chaos",
     (
@@ -694,7 +696,7 @@ _WORDS: Final = (
         simulated_only=_has_crash_point,
     ),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "busy",
             Busy,
             "an office is slow: every message keeps it busy, and the next one waits",
@@ -714,7 +716,7 @@ _WORDS: Final = (
         )
     ),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "slow",
             Slow,
             "messages take longer",
@@ -742,7 +744,7 @@ _WORDS: Final = (
         _declare_message_fault("garble", "a share of the messages arrives changed, and is refused"), can_miss=_always
     ),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "clog",
             Clog,
             "messages stop on their way, and arrive all at once at the end",
@@ -757,7 +759,7 @@ _WORDS: Final = (
     FaultWord(_declare_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD)),
     FaultWord(_declare_message_fault("reorder", "a share of the messages is overtaken by later ones", _SPREAD)),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "insist",
             Insist,
             "clients of an office keep resubmitting their requests",
@@ -774,7 +776,7 @@ _WORDS: Final = (
         can_miss=_always,
     ),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "skew",
             Skew,
             "the clock of an office is wrong; legal dates are not",
@@ -832,7 +834,7 @@ _WORDS: Final = (
         simulated_only=_is_other_than_full,
     ),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "byzantine",
             Byzantine,
             "an invented office is dishonest, until the end of the fault",
@@ -851,7 +853,7 @@ _WORDS: Final = (
         falsifies_times=True,
     ),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "key",
             KeyFault,
             "a key is stolen, lost or revoked; replaced at the end, if the others can decide",
@@ -882,7 +884,7 @@ _WORDS: Final = (
         )
     ),
     FaultWord(
-        dataclass_key(
+        make_dataclass_key(
             "relay",
             RelayFault,
             "relayers of a link between ledgers misbehave",
@@ -955,7 +957,7 @@ def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> t
     """Parse the entries under `faults` other than `chaos`, in file order. Invalid ones are reported and left out."""
     blocks = [block for block in top.blocks("faults") if block.word != "chaos"]
     faults = []
-    for fault_id, block in with_ids(blocks, "fault"):
+    for fault_id, block in assign_ids(blocks, "fault"):
         if block.word not in block.fields:
             continue
         fault = _parse_fault(fault_id, block, duration_us, context)
@@ -1022,7 +1024,7 @@ def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
     """Parse the `chaos` entries under `faults`, in file order. Invalid ones are reported and left out."""
     blocks = [block for block in top.blocks("faults") if block.word == "chaos"]
     entries = []
-    for chaos_id, block in with_ids(blocks, "chaos"):
+    for chaos_id, block in assign_ids(blocks, "chaos"):
         for key in ("at", "after", "reaches", "for", "until"):
             if key in block.key_positions:
                 message = f"'{key}' has no meaning beside 'chaos'"
@@ -1032,13 +1034,15 @@ def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
         if details is None:
             continue
         ledger = block.get("ledger", str) or ""
-        chaos = build(_CHAOS, details, context, id=chaos_id, kinds=ANY_KIND, line=block.spot.line, ledger=ledger)
+        chaos = build_group_value(
+            _CHAOS, details, context, id=chaos_id, kinds=DEFAULT_CHAOS_KINDS, line=block.spot.line, ledger=ledger
+        )
         if chaos is not None:
             entries.append(chaos)
     return tuple(entries)
 
 
-def check_behaviours(top: ParsedMapping, model: str, report: ProblemReport) -> None:
+def check_byzantine_behaviours(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report built-in Byzantine behaviours that need a message which this consensus model lacks."""
     for fault in top.blocks("faults"):
         byzantine = fault.block("byzantine")
@@ -1054,14 +1058,14 @@ def check_behaviours(top: ParsedMapping, model: str, report: ProblemReport) -> N
             report.add("E606", behaviour.spot, message, f"choose another behaviour, or one of {suitable_models}")
 
 
-def fault_lines(fault: Fault) -> Iterator[Line]:
+def write_fault_lines(fault: Fault) -> Iterator[YamlLine]:
     """Write a fault as lines of a scenario file."""
     texts = write_fields(FAULT.common, fault)
     texts[fault.kind] = write_value(FAULT.word(fault.kind), fault.what)
-    return entry_lines(texts, fault.line)
+    return format_entry_lines(texts, fault.line)
 
 
-def chaos_lines(chaos: Chaos) -> Iterator[Line]:
+def write_chaos_lines(chaos: Chaos) -> Iterator[YamlLine]:
     """Write a `chaos` entry, whose faults are not drawn yet, as lines of a scenario file."""
     texts = {"id": chaos.id, **write_fields((ON_LEDGER,), chaos), "chaos": write_value(FAULT.word("chaos"), chaos)}
-    return entry_lines(texts, chaos.line)
+    return format_entry_lines(texts, chaos.line)

@@ -12,7 +12,7 @@ from typing import Final, cast
 from msgspec import Struct
 
 from ipchain.governance.constitution import DecisionKind
-from ipchain.governance.fit import TESTS, Test
+from ipchain.governance.fit import FOLLOWING_TESTS, FollowingTest
 from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import (
     ByForm,
@@ -24,15 +24,15 @@ from ipchain.scenario.reading.binding import (
     MappingOf,
     OneOf,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
 )
-from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, leaves
-from ipchain.scenario.sections.governance import PROPOSABLE
-from ipchain.scenario.yaml.writing import format_inline_list, in_braces, quoted
+from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.sections.governance import PROPOSABLE_DECISIONS
+from ipchain.scenario.yaml.writing import format_inline_list, format_inline_mapping, quote_if_needed
 from ipchain.structs import replaceable
 from ipchain.suggestions import did_you_mean, format_short_list
 
-DEFAULT_TEST: Final[Test] = "own-quota"
+DEFAULT_TEST: Final[FollowingTest] = "own-quota"
 
 
 @replaceable
@@ -41,7 +41,7 @@ class Follows(Struct, frozen=True):
 
     ledger: str
     decisions: tuple[DecisionKind, ...]
-    test: Test = DEFAULT_TEST
+    test: FollowingTest = DEFAULT_TEST
 
 
 @replaceable
@@ -76,9 +76,9 @@ def _read_follows(block: ParsedMapping, _context: Context) -> tuple[Follows, ...
             test = DEFAULT_TEST
             decisions = value
 
-        kind_leaves = leaves(decisions) if decisions else ()
+        kind_leaves = iter_leaves(decisions) if decisions else ()
         kinds = dict.fromkeys(cast("DecisionKind", leaf.text) for leaf in kind_leaves)
-        entries.append(Follows(ledger, tuple(kinds), cast("Test", test)))
+        entries.append(Follows(ledger, tuple(kinds), cast("FollowingTest", test)))
     return tuple(entries)
 
 
@@ -86,17 +86,17 @@ def _write_follows(follows: tuple[Follows, ...]) -> str:
     texts = {}
     for entry in follows:
         details = {"decisions": format_inline_list(entry.decisions), "test": entry.test}
-        texts[quoted(entry.ledger, in_flow=True)] = in_braces(details)
-    return in_braces(texts)
+        texts[quote_if_needed(entry.ledger, in_flow=True)] = format_inline_mapping(details)
+    return format_inline_mapping(texts)
 
 
 _FOLLOWED_DECISIONS: Final = Group(
     "what a ledger follows",
     (
-        Key("decisions", ListOf(PROPOSABLE), "the kinds of decision", required=True),
+        Key("decisions", ListOf(PROPOSABLE_DECISIONS), "the kinds of decision", required=True),
         Key(
             "test",
-            OneOf("test of a decision", cast("dict[str, str]", TESTS)),
+            OneOf("test of a decision", cast("dict[str, str]", FOLLOWING_TESTS)),
             "when it follows one",
             default=DEFAULT_TEST,
         ),
@@ -105,7 +105,10 @@ _FOLLOWED_DECISIONS: Final = Group(
 
 FOLLOWS: Final = Key(
     "follows",
-    MappingOf(Scalar("name"), ByForm(single=PROPOSABLE, items=ListOf(PROPOSABLE), group=_FOLLOWED_DECISIONS)),
+    MappingOf(
+        Scalar("name"),
+        ByForm(single=PROPOSABLE_DECISIONS, items=ListOf(PROPOSABLE_DECISIONS), group=_FOLLOWED_DECISIONS),
+    ),
     "for either ledger, the kinds of decision of the other that it follows",
     default="none",
     read=_read_follows,
@@ -123,13 +126,13 @@ def _check_fits(fields: Fields, details: ParsedMapping, context: Context) -> Non
         report.add("E309", details.fields["at_most"].spot, "'at_most' is below 'at_least'", "swap the two")
 
 
-FITS: Final = dataclass_key(
+FITS: Final = make_dataclass_key(
     "fits",
     Fits,
     "the share of one ledger's winning coalitions that another would follow, at the end",
     Key("decisions_of", Scalar("ledger"), "the ledger that decides", required=True),
     Key("at", Scalar("ledger"), "the ledger that follows", required=True),
-    Key("decision", PROPOSABLE, "only for this kind of decision", default="every kind that it follows"),
+    Key("decision", PROPOSABLE_DECISIONS, "only for this kind of decision", default="every kind that it follows"),
     Key("at_least", Scalar("share"), "this or more"),
     Key("at_most", Scalar("share"), "this or less"),
     Key("exactly", Scalar("share"), "neither more nor less"),

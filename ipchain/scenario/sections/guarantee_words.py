@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final
 
-from ipchain.plugins.plugin import catalogue
+from ipchain.plugins.plugin import build_catalogue
 from ipchain.sentences.sentence import Section
 
 AGREE_AFTER_FAULTS: Final = "registers-agree-after-faults"
@@ -44,7 +44,7 @@ GUARANTEES: Final = (
 
 _OPT_IN_GUARANTEES: Final = frozenset(("steady-leader", "honest-proofs-hold", "messages-keep-rules", "due-dates"))
 
-BUILT_IN: Final = tuple(name for name in GUARANTEES if name not in _OPT_IN_GUARANTEES)
+BUILT_IN_GUARANTEES: Final = tuple(name for name in GUARANTEES if name not in _OPT_IN_GUARANTEES)
 """The guarantees that are checked unless the file says `built_in: off`."""
 
 LINK_GUARANTEES: Final = (
@@ -60,14 +60,14 @@ LINK_GUARANTEES: Final = (
 )
 """The guarantees across ledgers. Each is built in if a scenario has `ledgers` and the feature that it is about."""
 
-ANY_GUARANTEE: Final[Mapping[str, str]] = catalogue(
+GUARANTEE_DESCRIPTIONS: Final[Mapping[str, str]] = build_catalogue(
     "check",
     {name: Section("guarantees")[name] for name in (*GUARANTEES, *LINK_GUARANTEES)},
     lambda plugin: plugin.description.meaning or plugin.name,
 )
 """The description of each guarantee, by name. Indexing also finds those of plugins."""
 
-NEVER: Final[Mapping[str, str]] = MappingProxyType(
+GUARANTEE_BY_BREACH: Final[Mapping[str, str]] = MappingProxyType(
     {
         "two-owners": "one-owner",
         "fork": "same-ledger",

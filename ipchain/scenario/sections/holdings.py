@@ -35,8 +35,8 @@ from ipchain.scenario.reading.binding import (
     Scalar,
     write_fields,
 )
-from ipchain.scenario.reading.parsed import ParsedMapping, Value, leaves
-from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
+from ipchain.scenario.reading.parsed import ParsedMapping, Value, iter_leaves
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping, quote_if_needed
 
 SKIP: Final = "skip"
 
@@ -84,24 +84,24 @@ def _set_state(holdings: Holdings, state: list[object]) -> None:
 type.__setattr__(Holdings, "__setstate__", _set_state)
 
 
-def columns_by_field(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
+def format_columns_by_field(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
     """Group pairs of (field, column) by field, and format each field's column or list of columns as YAML."""
     grouped_columns: dict[str, list[str]] = {}
     for name, column in pairs:
         grouped_columns.setdefault(name, []).append(column)
     return {
-        name: format_inline_list(columns) if len(columns) > 1 else quoted(columns[0], in_flow=True)
+        name: format_inline_list(columns) if len(columns) > 1 else quote_if_needed(columns[0], in_flow=True)
         for name, columns in grouped_columns.items()
     }
 
 
 def _read_columns(parsed: Value, _: Context) -> tuple[tuple[str, str], ...]:
     assert isinstance(parsed, ParsedMapping), parsed
-    return tuple((name, str(leaf.value)) for name, columns in parsed.fields.items() for leaf in leaves(columns))
+    return tuple((name, str(leaf.value)) for name, columns in parsed.fields.items() for leaf in iter_leaves(columns))
 
 
 def _write_word_meanings(pairs: Sequence[tuple[str, str]]) -> str:
-    return in_braces({quoted(word, in_flow=True): meaning for word, meaning in pairs})
+    return format_inline_mapping({quote_if_needed(word, in_flow=True): meaning for word, meaning in pairs})
 
 
 _TEXTS: Final = ByForm(single=Scalar("text"), items=ListOf(Scalar("text")))
@@ -111,7 +111,7 @@ _STATE: Final = OneOf("state of an existing right", _STATES)
 _STATUS_MEANING: Final = OneOf("meaning of a status", _STATES | {NO_STATE: "the dates and the kind code decide"})
 _FILES: Final = ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True))
 
-SOURCE: Final = Group(
+HOLDINGS_SOURCE: Final = Group(
     "register of an office",
     (
         Key("files", _FILES, "tables, XML or JSON files, archives or folders beside this file"),
@@ -131,7 +131,7 @@ SOURCE: Final = Group(
             "the column or path of each field",
             default="by their usual names",
             read=_read_columns,
-            write=lambda pairs: in_braces(columns_by_field(pairs)),
+            write=lambda pairs: format_inline_mapping(format_columns_by_field(pairs)),
         ),
         Key("ignore", _TEXTS, "columns that are not read"),
         Key(
@@ -197,24 +197,27 @@ SOURCE: Final = Group(
 
 HOLDINGS: Final = Key(
     "holdings",
-    MappingOf(Scalar("office"), ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True), group=SOURCE)),
+    MappingOf(
+        Scalar("office"),
+        ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True), group=HOLDINGS_SOURCE),
+    ),
     "the files with each office's existing rights",
     default="none",
 )
 
 
-def holdings_lines(holdings: Sequence[Holdings]) -> Iterator[Line]:
+def write_holdings_lines(holdings: Sequence[Holdings]) -> Iterator[YamlLine]:
     """Write `holdings` as lines of a scenario file. Write nothing if no office has any."""
     if holdings:
-        yield Line("holdings:", "holdings")
+        yield YamlLine("holdings:", "holdings")
     for office_holdings in holdings:
-        texts = write_fields(SOURCE.fields, office_holdings)
+        texts = write_fields(HOLDINGS_SOURCE.fields, office_holdings)
         if office_holdings.files:
             texts.pop("named", None)
         else:
             texts.setdefault("named", "[]")
 
         office = office_holdings.office
-        yield Line(f"  {office}:", f"holdings.{office}")
+        yield YamlLine(f"  {office}:", f"holdings.{office}")
         for key, text in texts.items():
-            yield Line(f"    {key}: {text}", f"holdings.{office}.{key}")
+            yield YamlLine(f"    {key}: {text}", f"holdings.{office}.{key}")

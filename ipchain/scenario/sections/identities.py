@@ -10,10 +10,10 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.identity import holders
-from ipchain.identity.holder_names import Spelling, in_latin
+from ipchain.identity.holder_names import Spelling, transliterate
 from ipchain.names import OfficeId, PartyId
-from ipchain.scenario.reading.binding import Context, Fields, Key, ListOf, OneOf, Scalar, dataclass_key
-from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, leaves
+from ipchain.scenario.reading.binding import Context, Fields, Key, ListOf, OneOf, Scalar, make_dataclass_key
+from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_leaves
 from ipchain.structs import replaceable
 
 
@@ -36,10 +36,10 @@ class Correction(Struct, frozen=True):
     at_office: OfficeId
 
 
-def holder_request(step_id: str, verb: str, act: Enrol | Correction) -> holders.HolderAct:
+def build_holder_request(step_id: str, verb: str, act: Enrol | Correction) -> holders.HolderAct:
     """Build the registry's entry for a step. A record gets the id of the step that enrolled it."""
     if isinstance(act, Enrol):
-        spelling = Spelling(in_latin(act.name), act.country.upper(), in_latin(act.address))
+        spelling = Spelling(transliterate(act.name), act.country.upper(), transliterate(act.address))
         return holders.Enrol(step_id, act.party, spelling)
     if verb == "merge":
         return holders.Merge(*act.enrolments)
@@ -53,12 +53,12 @@ def _check_enrol(fields: Fields, details: ParsedMapping, context: Context) -> No
         report.add("E301", details.fields["country"].spot, "a country is written as two letters", "write 'country: DE'")
 
     for key in ("name", "address"):
-        length = len(in_latin(fields.get(key, "")))
-        if length > holders.MOST_CHARACTERS:
-            message = f"in Latin letters this has {length:,} characters; {holders.MOST_CHARACTERS} are allowed"
+        length = len(transliterate(fields.get(key, "")))
+        if length > holders.MAX_CHARACTERS:
+            message = f"in Latin letters this has {length:,} characters; {holders.MAX_CHARACTERS} are allowed"
             report.add("E302", details.fields[key].spot, message, "shorten it")
 
-    if "name" in fields and not any(character.isalnum() for character in in_latin(fields["name"])):
+    if "name" in fields and not any(character.isalnum() for character in transliterate(fields["name"])):
         report.add("E302", details.fields["name"].spot, "this name has no letter or digit", "write the holder's name")
 
 
@@ -73,7 +73,7 @@ _REQUESTING_OFFICE: Final = Key(
 )
 _STEPS: Final = ListOf(Scalar("step"), unique=True)
 
-ENROL: Final = dataclass_key(
+ENROL: Final = make_dataclass_key(
     "enrol",
     Enrol,
     "an office tells the registry how it spells a holder, and gets the identifier",
@@ -84,7 +84,7 @@ ENROL: Final = dataclass_key(
     Key("address", Scalar("text"), "the holder's address", default="none"),
     check=_check_enrol,
 )
-MERGE: Final = dataclass_key(
+MERGE: Final = make_dataclass_key(
     "merge",
     Correction,
     "two holders of the registry are one",
@@ -92,7 +92,7 @@ MERGE: Final = dataclass_key(
     _REQUESTING_OFFICE,
     check=_check_merge,
 )
-SPLIT: Final = dataclass_key(
+SPLIT: Final = make_dataclass_key(
     "split",
     Correction,
     "some spellings of a holder are another holder",
@@ -101,7 +101,7 @@ SPLIT: Final = dataclass_key(
 )
 HOLDER_VERBS: Final = frozenset({"enrol", "merge", "split"})
 
-ROLE: Final = Key(
+LEDGER_ROLE: Final = Key(
     "role",
     OneOf("role of a ledger", {"registry": "it keeps the event keys of its offices, and the holders, for all ledgers"}),
     "what the ledger is for, if not for rights",
@@ -109,7 +109,7 @@ ROLE: Final = Key(
 )
 
 
-def registries_in(top: ParsedMapping) -> list[str]:
+def list_registries(top: ParsedMapping) -> list[str]:
     """List the names of the ledgers that have `role: registry`."""
     ledgers = top.block("ledgers")
     if ledgers is None:
@@ -127,14 +127,14 @@ def check_holder_steps(top: ParsedMapping, report: ProblemReport) -> None:
         details = step.block(step.word) if step.word in HOLDER_VERBS else None
         if details is None:
             continue
-        if not registries_in(top):
+        if not list_registries(top):
             note = "add a ledger with 'role: registry' under 'ledgers', and link it with the others"
             report.add("E412", step.key_positions[step.word], f"'{step.word}' needs a registry", note)
 
         enrolments = details.fields.get("enrolments")
         if enrolments is None:
             continue
-        for leaf in leaves(enrolments):
+        for leaf in iter_leaves(enrolments):
             verb = verbs_by_id.get(leaf.text)
             if verb and verb != "enrol":
                 message = f"'{leaf.text}' is a step with '{verb}', not with 'enrol'"
@@ -151,7 +151,7 @@ def is_for_the_registry(entry: ParsedMapping) -> bool:
     return details is not None and details.get("role", str) in {None, "event"}
 
 
-def without_registry(entry: ParsedMapping, ledgers: Sequence[str], registry: str) -> list[str]:
+def list_candidate_ledgers(entry: ParsedMapping, ledgers: Sequence[str], registry: str) -> list[str]:
     """List the ledgers that an entry can refer to. For an entry about rights, omit the registry unless it is alone."""
     details = entry.block(entry.word)
     is_load = "rate" in entry.fields

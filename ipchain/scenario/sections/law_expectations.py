@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import truncate
-from ipchain.rights.acts import kind_of, verbs_where
+from ipchain.rights.acts import get_act_kind, list_verbs_where
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
     Context,
@@ -21,7 +21,7 @@ from ipchain.scenario.reading.binding import (
     MappingOf,
     OneOf,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.duties import DUTY_WORDS
@@ -107,9 +107,9 @@ LawCheck = LegalEffect | DealEnds | Settles | RanksFrom | Owed | ReadBy
 def _check_legal_effect(fields: Fields, details: ParsedMapping, context: Context) -> None:
     report = context.report
     step = context.steps.get(fields.get("step", ""))
-    if step is not None and not kind_of(step.verb).has_legal_effect:
+    if step is not None and not get_act_kind(step.verb).has_legal_effect:
         message = f"'{fields['step']}' is a step with '{step.verb}', whose effect in law is not looked at"
-        *verbs, last_verb = verbs_where(lambda act: act.has_legal_effect)
+        *verbs, last_verb = list_verbs_where(lambda act: act.has_legal_effect)
         report.add("E209", details.fields["of"].spot, message, f"name a step with {', '.join(verbs)} or {last_verb}")
         return
 
@@ -159,7 +159,7 @@ _OFFICES: Final = ListOf(Scalar("office"), unique=True)
 
 
 LAW_CHECKS: Final = (
-    dataclass_key(
+    make_dataclass_key(
         "legal_effect",
         LegalEffect,
         "what a recorded act does in law, office by office",
@@ -177,7 +177,7 @@ LAW_CHECKS: Final = (
         Key("gap_days", MappingOf(Scalar("office"), Scalar("whole")), "days from the contract to the effect"),
         check=_check_legal_effect,
     ),
-    dataclass_key(
+    make_dataclass_key(
         "deal",
         DealEnds,
         "a deal of several steps ends in a certain way",
@@ -198,7 +198,7 @@ LAW_CHECKS: Final = (
         ),
         check=_check_deal,
     ),
-    dataclass_key(
+    make_dataclass_key(
         "settles",
         Settles,
         "a right's status is settled: it can no longer be opposed",
@@ -207,7 +207,7 @@ LAW_CHECKS: Final = (
         Key("open_at", _OFFICES, "offices where it is still open at the end"),
         check=_check_settles,
     ),
-    dataclass_key(
+    make_dataclass_key(
         "ranks_from",
         RanksFrom,
         "a right ranks from a day: that of its filing, or an earlier one that it inherits",
@@ -216,7 +216,7 @@ LAW_CHECKS: Final = (
         Key("at_office", Scalar("office"), "whose register is meant", default="the office where it was filed"),
         since=EDITION_2027,
     ),
-    dataclass_key(
+    make_dataclass_key(
         "owed",
         Owed,
         "what is due and not paid at the end",
@@ -227,7 +227,7 @@ LAW_CHECKS: Final = (
         Key("for", DUTY_WORDS, "only this duty", default="all duties", attribute="duty"),
         since=EDITION_2027,
     ),
-    dataclass_key(
+    make_dataclass_key(
         "confidential",
         ReadBy,
         "a confidential text can be read by some offices and by no others",

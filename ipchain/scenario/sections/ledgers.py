@@ -13,11 +13,11 @@ from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.constitution import DecisionKind
-from ipchain.governance.fit import Test
+from ipchain.governance.fit import FollowingTest
 from ipchain.names import MINUTE, SECOND, Micros, OfficeId
 from ipchain.problems import has_errors, truncate
 from ipchain.rights.clauses import EDITION_2027
-from ipchain.rights.neighbours import SHARES
+from ipchain.rights.neighbours import SHAREABLE_GROUPS
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.reading.binding import (
     ByForm,
@@ -27,25 +27,25 @@ from ipchain.scenario.reading.binding import (
     ListOf,
     OneOf,
     Scalar,
-    build,
-    with_defaults,
+    build_group_value,
+    document_defaults,
     write_fields,
 )
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
-from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_WORDS, Consensus, consensus_lines
+from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_WORDS, Consensus, write_consensus_lines
 from ipchain.scenario.sections.following import FOLLOWS, Follows
-from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_WORDS, Governance, governance_lines
-from ipchain.scenario.sections.identities import ROLE
-from ipchain.scenario.sections.network import Network, delays_between
-from ipchain.scenario.sections.steps import with_ids
-from ipchain.scenario.yaml.writing import Line, entry_lines, format_inline_list, quoted
+from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_WORDS, Governance, write_governance_lines
+from ipchain.scenario.sections.identities import LEDGER_ROLE
+from ipchain.scenario.sections.network import Network, compute_delays
+from ipchain.scenario.sections.steps import assign_ids
+from ipchain.scenario.yaml.writing import YamlLine, format_entry_lines, format_inline_list, quote_if_needed
 from ipchain.structs import replaceable
 from ipchain.suggestions import did_you_mean, format_short_list
 
-MOST_LEDGERS: Final = 32
-MOST_RELAYERS: Final = 16
-LEAST_HEARD_WITHIN_US: Final[Micros] = 15 * SECOND
+MAX_LEDGERS: Final = 32
+MAX_RELAYERS: Final = 16
+MIN_HEARD_WITHIN_US: Final[Micros] = 15 * SECOND
 """The part of the minimum for `heard_within` that is not block time: the first elections and the relayers' polling."""
 
 
@@ -83,9 +83,9 @@ class LedgerLink(Struct, frozen=True):
     notaries: tuple[OfficeId, ...] = ()
     heard_within_us: Micros = 0
     follows: tuple[Follows, ...] = ()
-    shares: tuple[str, ...] = SHARES
+    shares: tuple[str, ...] = SHAREABLE_GROUPS
 
-    def signers_of(self, sender: Ledger) -> tuple[OfficeId, ...]:
+    def list_signers(self, sender: Ledger) -> tuple[OfficeId, ...]:
         """List this ledger's initial signers, sorted by code: its notaries, or else its validators."""
         if self.notaries:
             return tuple(sorted(set(self.notaries) & set(sender.offices)))
@@ -99,17 +99,17 @@ class LedgerLink(Struct, frozen=True):
             return signers // 2 + 1
         return MODELS[model].quorum(signers)
 
-    def followed_by(self, ledger: str) -> tuple[tuple[DecisionKind, Test], ...]:
+    def list_followed_decisions(self, ledger: str) -> tuple[tuple[DecisionKind, FollowingTest], ...]:
         """List the kinds of decision that this ledger follows from the other end, each with its test."""
         return tuple((kind, entry.test) for entry in self.follows if entry.ledger == ledger for kind in entry.decisions)
 
-    def peer_of(self, ledger: str) -> str:
+    def get_peer(self, ledger: str) -> str:
         """Return the name of the ledger at the other end."""
         first, second = self.between
         return second if ledger == first else first
 
 
-def link_between(links: Iterable[LedgerLink], first: str, second: str) -> LedgerLink | None:
+def find_link_between(links: Iterable[LedgerLink], first: str, second: str) -> LedgerLink | None:
     """Find the link that joins two ledgers, or None. There is at most one."""
     return next((link for link in links if set(link.between) == {first, second}), None)
 
@@ -135,13 +135,13 @@ LEDGER: Final = Group(
             "how its offices decide about themselves",
             default="the scenario's",
         ),
-        ROLE,
+        LEDGER_ROLE,
     ),
 )
 
 LINK: Final = Group(
     "link between ledgers",
-    with_defaults(
+    document_defaults(
         LedgerLink,
         Key("id", Scalar("name"), "the name other places use for this link", default="its number"),
         Key("between", ListOf(Scalar("ledger"), least=2), "the two ledgers", required=True),
@@ -200,7 +200,7 @@ LINK: Final = Group(
 )
 
 
-def check_name(leaf: Leaf, noun: str, known_names: Collection[str], report: ProblemReport) -> bool:
+def check_ledger_or_link_name(leaf: Leaf, noun: str, known_names: Collection[str], report: ProblemReport) -> bool:
     """Return whether the leaf names an existing ledger or link (as `noun` says). If not, report it (E412)."""
     if leaf.text in known_names:
         return True
@@ -210,17 +210,17 @@ def check_name(leaf: Leaf, noun: str, known_names: Collection[str], report: Prob
     return False
 
 
-def parse_seats(
+def parse_ledger_offices(
     top: ParsedMapping, offices: Sequence[OfficeId], report: ProblemReport
 ) -> dict[str, tuple[OfficeId, ...]]:
     """Parse the offices of each ledger, in the order of `offices`. Every office must belong to at least one."""
-    ledgers_block = top.block("ledgers") or ParsedMapping(top.position_of("ledgers"))
+    ledgers_block = top.block("ledgers") or ParsedMapping(top.locate_key("ledgers"))
     ledger_count = len(ledgers_block.key_positions)
     if ledger_count < 2:
         note = "add another, or take 'ledgers' away: a scenario has one ledger"
         report.add("E206", ledgers_block.spot, "'ledgers' needs at least two ledgers", note)
-    elif ledger_count > MOST_LEDGERS:
-        report.add("E302", ledgers_block.spot, f"{ledger_count:,} ledgers are more than {MOST_LEDGERS}", "write fewer")
+    elif ledger_count > MAX_LEDGERS:
+        report.add("E302", ledgers_block.spot, f"{ledger_count:,} ledgers are more than {MAX_LEDGERS}", "write fewer")
 
     offices_by_ledger: dict[str, tuple[OfficeId, ...]] = {}
     for name, block in ledgers_block.fields.items():
@@ -258,35 +258,37 @@ def parse_links(top: ParsedMapping, ledgers: Collection[str], context: Context) 
     """Parse the valid links in file order."""
     report = context.report
     links: list[LedgerLink] = []
-    for link_id, block in with_ids(top.blocks("links"), "link"):
-        link: LedgerLink | None = build(LINK, block, context, id=link_id, line=block.position_of("between").line)
+    for link_id, block in assign_ids(top.blocks("links"), "link"):
+        link: LedgerLink | None = build_group_value(
+            LINK, block, context, id=link_id, line=block.locate_key("between").line
+        )
         ends = [leaf for leaf in block.items("between") if isinstance(leaf, Leaf)]
-        unknown_ends = [leaf for leaf in ends if not check_name(leaf, "ledger", ledgers, report)]
+        unknown_ends = [leaf for leaf in ends if not check_ledger_or_link_name(leaf, "ledger", ledgers, report)]
         if link is None or unknown_ends:
             continue
 
         if len(ends) != 2 or ends[0].text == ends[1].text:
             note = "name two ledgers, and write another link for each further pair"
             report.add("E409", ends[-1].spot, "a link joins two different ledgers", note)
-        elif duplicate := link_between(links, *link.between):
+        elif duplicate := find_link_between(links, *link.between):
             message = f"'{duplicate.id}' in line {duplicate.line} joins these ledgers already, in both directions"
-            report.add("E408", block.position_of("between"), message, "take one of the two away")
+            report.add("E408", block.locate_key("between"), message, "take one of the two away")
         elif duplicate := next((earlier_link for earlier_link in links if earlier_link.id == link.id), None):
             message = f"the id '{link.id}' stands twice; line {duplicate.line} has it already"
             report.add("E408", block.fields["id"].spot, message, "give one of the two another id")
-        elif not 1 <= link.relayers <= MOST_RELAYERS:
-            message = f"a link has from 1 to {MOST_RELAYERS} relayers"
+        elif not 1 <= link.relayers <= MAX_RELAYERS:
+            message = f"a link has from 1 to {MAX_RELAYERS} relayers"
             report.add("E302", block.fields["relayers"].spot, message, "write 2; a 'relay' fault can silence them")
         else:
             links.append(link)
     return tuple(links)
 
 
-def block_time_us(ledger: Ledger, profiles: Iterable[OfficeProfile], network: Network) -> Micros:
+def estimate_block_time_us(ledger: Ledger, profiles: Iterable[OfficeProfile], network: Network) -> Micros:
     """Estimate the time for one block without faults: the block interval, plus message delays on the slowest link."""
     consensus = ledger.consensus
     members = [office for office in profiles if office.code in consensus.members]
-    slowest_us = max(delays_between(members, network).values(), default=0)
+    slowest_us = max(compute_delays(members, network).values(), default=0)
     return consensus.settings.block_interval_us + MODELS[consensus.model].delays_for(len(members)) * slowest_us
 
 
@@ -325,7 +327,7 @@ def _check_notaries(
             message = f"{leaf.text} sits on neither ledger of the link, so it cannot see what leaves"
             report.add("E413", leaf.spot, message, f"name an office of '{ends[0].name}' or '{ends[1].name}'")
     for end in ends:
-        if not link.signers_of(end):
+        if not link.list_signers(end):
             message = f"no notary sits on '{end.name}', so nobody can sign its packets and answers"
             report.add("E609", block.fields["notaries"].spot, message, f"add {end.offices[0]}")
 
@@ -336,8 +338,8 @@ def _check_signature_count(
     """Check that `signatures` is at least 1, and at most the number of signers of either ledger."""
     if link.signatures is None:
         return
-    smaller_ledger = min(link.between, key=lambda name: len(link.signers_of(ledgers[name])))
-    signer_count = len(link.signers_of(ledgers[smaller_ledger]))
+    smaller_ledger = min(link.between, key=lambda name: len(link.list_signers(ledgers[name])))
+    signer_count = len(link.list_signers(ledgers[smaller_ledger]))
     if not signer_count or 1 <= link.signatures <= signer_count:
         return
 
@@ -365,7 +367,7 @@ def _check_timeouts(
     slower_ledger = max(link.between, key=block_times_us.__getitem__)
     block_us = -(-block_times_us[slower_ledger] // 1000) * 1000  # rounded up to whole milliseconds
     if link.expires_us <= block_us:
-        position = block.fields["expires"].spot if "expires" in block.fields else block.position_of("between")
+        position = block.fields["expires"].spot if "expires" in block.fields else block.locate_key("between")
         message = (
             f"packets expire after {format_duration(link.expires_us)}, "
             f"and one block of '{slower_ledger}' takes {format_duration(block_us)}"
@@ -373,41 +375,41 @@ def _check_timeouts(
         note = f"write 'expires: {format_duration(max(2 * MINUTE, 10 * block_us))}'"
         report.add("E609", position, message, note)
 
-    minimum_us = LEAST_HEARD_WITHIN_US + 4 * block_us
+    minimum_us = MIN_HEARD_WITHIN_US + 4 * block_us
     if "heard_within" in block.fields and link.heard_within_us < minimum_us:
         minimum = format_duration(minimum_us)
         message = f"the link would sleep without any fault: a heartbeat and its answer can take {minimum}"
         report.add("E609", block.fields["heard_within"].spot, message, f"write at least '{minimum}'")
 
 
-def model_lines(ledger: Ledger) -> dict[str, list[Line]]:
+def write_ledger_model_lines(ledger: Ledger) -> dict[str, list[YamlLine]]:
     """Write a ledger's `consensus` and `governance` as top-level lines of a scenario file, by key."""
     return {
-        "consensus": list(consensus_lines(ledger.consensus, len(ledger.offices))),
-        "governance": list(governance_lines(ledger.governance)),
+        "consensus": list(write_consensus_lines(ledger.consensus, len(ledger.offices))),
+        "governance": list(write_governance_lines(ledger.governance)),
     }
 
 
-def ledger_lines(
+def write_ledger_lines(
     ledgers: Iterable[Ledger], links: Sequence[LedgerLink], inherited: Collection[tuple[str, str]] = ()
-) -> Iterator[Line]:
+) -> Iterator[YamlLine]:
     """Write `ledgers` and `links` as lines of a scenario file.
 
     `inherited` has the pairs (key, ledger) to leave out, because that ledger takes the key from the top level.
     """
-    yield Line("ledgers:", "ledgers")
+    yield YamlLine("ledgers:", "ledgers")
     for ledger in ledgers:
         path = f"ledgers.{ledger.name}"
-        yield Line(f"  {quoted(ledger.name)}:", path)
-        yield Line(f"    offices: {format_inline_list(ledger.offices)}", f"{path}.offices")
+        yield YamlLine(f"  {quote_if_needed(ledger.name)}:", path)
+        yield YamlLine(f"    offices: {format_inline_list(ledger.offices)}", f"{path}.offices")
         if ledger.is_registry:
-            yield Line("    role: registry", f"{path}.role")
-        for key, lines in model_lines(ledger).items():
+            yield YamlLine("    role: registry", f"{path}.role")
+        for key, lines in write_ledger_model_lines(ledger).items():
             if (key, ledger.name) in inherited:
                 continue
             for line in lines:
                 yield replace(line, text=f"    {line.text}", path=line.path and f"{path}.{line.path}")
 
-    yield Line("links:" if links else "links: []")
+    yield YamlLine("links:" if links else "links: []")
     for link in links:
-        yield from entry_lines(write_fields(LINK.fields, link), link.line)
+        yield from format_entry_lines(write_fields(LINK.fields, link), link.line)

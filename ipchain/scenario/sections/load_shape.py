@@ -19,14 +19,14 @@ from ipchain.scenario.reading.binding import (
     MappingOf,
     OneOf,
     Scalar,
-    with_defaults,
+    document_defaults,
 )
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping
-from ipchain.scenario.sections.costs import MOST_REQUEST_BYTES
+from ipchain.scenario.sections.costs import MAX_REQUEST_BYTES
 from ipchain.structs import replaceable
 
-MOST_CLIENTS: Final = 10_000
+MAX_CLIENTS: Final = 10_000
 
 
 @replaceable
@@ -57,21 +57,24 @@ class DatedAct(NamedTuple):
     day: date
 
 
-def load_of(reference: str) -> str:
+def parse_load_id(reference: str) -> str:
     """Extract the load's id from a request's reference, such as `filings/EM/7`. Empty if it is not from a load."""
     match = re.fullmatch(r"([^/]+)/[A-Z][A-Z0-9]+/\d+", reference)
     return match[1] if match else ""
 
 
-TO_OTHERS: Final = {"extend": "an extension to an office of 'to'", "move": "a move of the title to an office of 'to'"}
+CROSS_OFFICE_ACTS: Final = {
+    "extend": "an extension to an office of 'to'",
+    "move": "a move of the title to an office of 'to'",
+}
 ACT_WORDS: Final = OneOf(
     "act of a load",
-    {"register": "a filing", "assign": "a sale", "license": "a licence", "renew": "a renewal", **TO_OTHERS},
+    {"register": "a filing", "assign": "a sale", "license": "a licence", "renew": "a renewal", **CROSS_OFFICE_ACTS},
 )
 
 _RATE_CHANGE: Final = Group(
     "change of rate",
-    with_defaults(
+    document_defaults(
         RateChange,
         Key("at", Scalar("duration"), "the moment of the run", required=True),
         Key("rate", Scalar("rate"), "the rate from then on", required=True),
@@ -113,16 +116,16 @@ SHAPE_KEYS: Final = (
 SHAPE_EXCLUSIVE: Final = (("model", "changes", "clients", "replay", "renewals"), ("mix", "replay", "renewals"))
 
 
-def check_shape(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def check_load_shape(fields: Fields, block: ParsedMapping, context: Context) -> None:
     """Report the keys of a load that are out of range, or that do not fit together."""
     report = context.report
     _check_mix(fields, block, context)
-    if fields.get("clients", 0) > MOST_CLIENTS:
-        message = f"an office has at most {MOST_CLIENTS:,} clients"
-        report.add("E302", block.position_of("clients"), message, "write less")
-    if fields.get("size_bytes", 0) > MOST_REQUEST_BYTES:
+    if fields.get("clients", 0) > MAX_CLIENTS:
+        message = f"an office has at most {MAX_CLIENTS:,} clients"
+        report.add("E302", block.locate_key("clients"), message, "write less")
+    if fields.get("size_bytes", 0) > MAX_REQUEST_BYTES:
         message = "such a filing does not fit into an entry"
-        report.add("E302", block.position_of("size"), message, f"write at most '{MOST_REQUEST_BYTES} B'")
+        report.add("E302", block.locate_key("size"), message, f"write at most '{MAX_REQUEST_BYTES} B'")
 
     renewals = fields.get("renewals")
     if renewals and "rate" in fields:
@@ -135,12 +138,12 @@ def _check_mix(fields: Fields, block: ParsedMapping, context: Context) -> None:
     report = context.report
     if "mix" in fields and not dict(fields["mix"]).get("register"):
         message = "the other acts concern the rights that this load files, and it files none"
-        report.add("E302", block.position_of("mix"), message, "add 'register: 1'")
+        report.add("E302", block.locate_key("mix"), message, "add 'register: 1'")
 
-    outbound_verbs = [verb for verb, _ in fields.get("mix", ()) if verb in TO_OTHERS]
+    outbound_verbs = [verb for verb, _ in fields.get("mix", ()) if verb in CROSS_OFFICE_ACTS]
     has_destinations = "to" in block.key_positions
     if outbound_verbs and not has_destinations:
-        report.add("E203", block.position_of("mix"), f"'{outbound_verbs[0]}' needs the key 'to'", "write 'to: [JP]'")
+        report.add("E203", block.locate_key("mix"), f"'{outbound_verbs[0]}' needs the key 'to'", "write 'to: [JP]'")
     elif has_destinations and not outbound_verbs and block.is_whole():
         report.add("E209", block.key_positions["to"], "no act of this load goes anywhere", "add 'extend: 1' to 'mix'")
 
@@ -154,7 +157,7 @@ def _check_renewals(renewals: Renewals, fields: Fields, block: ParsedMapping, co
             f"at this rate, the filings and then the renewals take {format_duration(phase_us)} each, and do not fit"
         )
         note = "begin the renewals after the filings, or raise 'rate' or 'duration'"
-        context.report.add("E503", block.position_of("renewals"), message, note)
+        context.report.add("E503", block.locate_key("renewals"), message, note)
 
 
 def _check_rate_changes(fields: Fields, block: ParsedMapping, context: Context) -> None:
@@ -168,6 +171,6 @@ def _check_rate_changes(fields: Fields, block: ParsedMapping, context: Context) 
     for change in changes:
         if not previous_us < change.at_us <= fields["until_us"]:
             message = "each change comes after the one before, and inside the time of the load"
-            context.report.add("E503", block.position_of("changes"), message, "write the moments in ascending order")
+            context.report.add("E503", block.locate_key("changes"), message, "write the moments in ascending order")
             return
         previous_us = change.at_us

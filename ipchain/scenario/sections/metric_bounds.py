@@ -9,8 +9,14 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.problems import InvalidValue, truncate
-from ipchain.scenario.reading.figures import decimal_text, format_duration, rate_text, share_text, size_text
-from ipchain.scenario.sections.metric_words import ANY_METRIC, PAID
+from ipchain.scenario.reading.figures import (
+    format_decimal,
+    format_duration,
+    format_exact_rate,
+    format_exact_share,
+    format_exact_size,
+)
+from ipchain.scenario.sections.metric_words import ALL_METRICS, OFFICE_COST_METRICS
 from ipchain.scenario.yaml import values
 from ipchain.sentences.amounts import Unit
 
@@ -18,10 +24,10 @@ _AMOUNT_PER_PERIOD: Final = re.compile(r"([^/]+?)(?:/| per | a ) *([A-Za-z]+)")
 _DECIMAL: Final = re.compile(r"\d{1,15}(?:\.\d{1,6})?", re.ASCII)
 
 
-def bound_for(text: str, metric: str) -> Fraction | InvalidValue:
+def parse_metric_bound(text: str, metric: str) -> Fraction | InvalidValue:
     """Parse a bound in the unit of this metric. One on what an office pays for may be yearly: `2 GB / year`."""
-    unit = ANY_METRIC[metric].unit
-    match = _AMOUNT_PER_PERIOD.fullmatch(text) if metric in PAID else None
+    unit = ALL_METRICS[metric].unit
+    match = _AMOUNT_PER_PERIOD.fullmatch(text) if metric in OFFICE_COST_METRICS else None
     if match is None:
         return _parse_in_unit(text, unit)
 
@@ -48,13 +54,13 @@ def format_metric_bound(bound: Fraction, unit: Unit) -> str:
         case "time":
             return format_duration(int(bound))
         case "share":
-            return share_text(bound)
+            return format_exact_share(bound)
         case "per second":
-            return rate_text(bound) if bound else "0"
+            return format_exact_rate(bound) if bound else "0"
         case "bytes":
-            return size_text(bound)
+            return format_exact_size(bound)
         case "entries" | "count" | "kappa":
-            return decimal_text(bound)
+            return format_decimal(bound)
 
 
 def _parse_in_unit(text: str, unit: Unit) -> Fraction | InvalidValue:
@@ -62,13 +68,13 @@ def _parse_in_unit(text: str, unit: Unit) -> Fraction | InvalidValue:
         return Fraction(0)
     match unit:
         case "time":
-            return _convert_to_fraction(values.duration(text))
+            return _convert_to_fraction(values.parse_duration(text))
         case "share":
-            return values.share(text)
+            return values.parse_share(text)
         case "per second":
-            return values.rate(text)
+            return values.parse_rate(text)
         case "bytes":
-            return _convert_to_fraction(values.size(text))
+            return _convert_to_fraction(values.parse_size(text))
         case "kappa":
             if _DECIMAL.fullmatch(text.removeprefix("-")) and abs(Fraction(text)) <= 1:
                 return Fraction(text)

@@ -10,7 +10,7 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.plugins.plugin import Plugin, catalogue
+from ipchain.plugins.plugin import Plugin, build_catalogue
 from ipchain.sentences.amounts import Unit
 from ipchain.sentences.sentence import Section
 
@@ -74,7 +74,7 @@ def _build_plugin_metric(plugin: Plugin) -> Metric:
 
 
 def _build_catalogue(*metrics: Metric) -> Mapping[str, Metric]:
-    return catalogue("metric", {metric.name: metric for metric in metrics}, _build_plugin_metric)
+    return build_catalogue("metric", {metric.name: metric for metric in metrics}, _build_plugin_metric)
 
 
 _REQUEST_STATS: Final = ("p95", "median", "p90", "p99", "mean", "min", "max")
@@ -158,14 +158,14 @@ _OFFICE_COSTS: Final = (
     ),
 )  # fmt: skip
 
-PER_YEAR: Final[Mapping[str, str]] = MappingProxyType(
+YEARLY_METRIC_NAMES: Final[Mapping[str, str]] = MappingProxyType(
     {metric.name: f"{metric.name.removeprefix('office_')}_per_year" for metric in _OFFICE_COSTS}
 )
 """Maps each metric of an office's costs to the metric of its yearly amount. Each office is one sample."""
 
-PAID: Final = (*PER_YEAR, *PER_YEAR.values())
+OFFICE_COST_METRICS: Final = (*YEARLY_METRIC_NAMES, *YEARLY_METRIC_NAMES.values())
 
-WITH_FRAMES: Final[Mapping[str, str]] = MappingProxyType(
+WIRE_METRIC_BY_PAYLOAD_METRIC: Final[Mapping[str, str]] = MappingProxyType(
     {"bytes_per_final": "wire_bytes_per_final", "bytes_per_decision": "wire_bytes_per_decision"}
 )
 """Maps each metric of payload bytes to the metric of the bytes on the wire, which include framing."""
@@ -260,7 +260,7 @@ METRICS: Final = _build_catalogue(
     ),
     *_OFFICE_COSTS,
     *(
-        replace(metric, name=PER_YEAR[metric.name], meaning=f"'{metric.name}' in a year at the same pace")
+        replace(metric, name=YEARLY_METRIC_NAMES[metric.name], meaning=f"'{metric.name}' in a year at the same pace")
         for metric in _OFFICE_COSTS
     ),
     Metric(
@@ -335,7 +335,7 @@ LINK_METRICS: Final = _build_catalogue(
 )  # fmt: skip
 """The metrics that need several ledgers. `at_office` restricts them to the receiving office."""
 
-ANY_METRIC: Final = _build_catalogue(*METRICS.values(), *LINK_METRICS.values())
+ALL_METRICS: Final = _build_catalogue(*METRICS.values(), *LINK_METRICS.values())
 
 OPEN_TO_PLUGINS: Final = frozenset({"motions_adopted", *(metric.name for metric in _INTEROPERABILITY)})
 """The built-in metrics that are newer than plugins. A plugin may already use such a name, so it takes precedence."""

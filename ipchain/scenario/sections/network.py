@@ -20,7 +20,7 @@ from ipchain.problems import ScenarioError, truncate
 from ipchain.scenario.data.delay_table import Samples, read_delays, read_samples
 from ipchain.scenario.data.distances import one_way_delay_us
 from ipchain.scenario.data.offices import OfficeProfile
-from ipchain.scenario.files import shipped
+from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.reading.binding import (
     Context,
     Group,
@@ -28,15 +28,15 @@ from ipchain.scenario.reading.binding import (
     ListOf,
     OneOf,
     Scalar,
-    build,
+    build_group_value,
+    document_defaults,
     read_fields,
-    with_defaults,
     write_fields,
 )
-from ipchain.scenario.reading.figures import format_duration, share_text
+from ipchain.scenario.reading.figures import format_duration, format_exact_share
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.network_profile import parse_network_profile
-from ipchain.scenario.yaml.writing import Line, in_braces
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping
 from ipchain.structs import replaceable
 
 
@@ -52,7 +52,7 @@ class Jitter(Struct, frozen=True):
     absolute_us: Micros = 0
 
 
-Shape = Literal["normal", "uniform", "exponential", "measured"]
+DelayShape = Literal["normal", "uniform", "exponential", "measured"]
 
 
 @replaceable
@@ -84,7 +84,7 @@ class Network(Struct, frozen=True):
     topology: Literal["mesh", "links"]
     delay_us: Micros | None
     jitter: Jitter
-    shape: Shape
+    shape: DelayShape
     loss: Fraction
     duplicate: Fraction
     bandwidth_bps: int | None
@@ -100,27 +100,27 @@ class Network(Struct, frozen=True):
     samples: Mapping[tuple[OfficeId, OfficeId], Samples] = {}
     """The measurements for the shape `measured`. `delays_us` then has their medians."""
 
-    def samples_of(self, sender: OfficeId, receiver: OfficeId) -> Samples | None:
+    def find_samples(self, sender: OfficeId, receiver: OfficeId) -> Samples | None:
         """Find the measurements for this direction, or else for the opposite one. Return None if there are none."""
         return self.samples.get((sender, receiver)) or self.samples.get((receiver, sender))
 
-    def loss_of(self, sender: OfficeId, receiver: OfficeId) -> Fraction:
+    def compute_loss(self, sender: OfficeId, receiver: OfficeId) -> Fraction:
         """Compute the probability that a message is lost, from the general loss and the pair's measured loss."""
-        samples = self.samples_of(sender, receiver)
+        samples = self.find_samples(sender, receiver)
         if samples is None:
             return self.loss
         return 1 - (1 - self.loss) * (1 - samples.loss)
 
 
-Pair = tuple[OfficeId, OfficeId]
+OfficePair = tuple[OfficeId, OfficeId]
 
 _MEASURED: Final = "measured"  # the name of both a profile and a shape
 
 
 @cache
-def known_networks() -> Mapping[str, str]:
+def list_network_profiles() -> Mapping[str, str]:
     """Return the one-line description of each shipped network profile, sorted by name."""
-    folder = shipped("nodes") / "networks"
+    folder = find_shipped_folder("nodes") / "networks"
     names = sorted(file.name.removesuffix(".yaml") for file in folder.iterdir() if file.name.endswith(".yaml"))
     return {name: _load_shipped_profile(name)[1] for name in names}
 
@@ -128,15 +128,15 @@ def known_networks() -> Mapping[str, str]:
 @cache
 def load_network(profile: str) -> Network:
     """Load the network that a shipped profile describes. Raise UsageError for an unknown profile."""
-    if profile not in known_networks():
-        known_names = ", ".join(known_networks())
+    if profile not in list_network_profiles():
+        known_names = ", ".join(list_network_profiles())
         raise UsageError(f"there is no network profile '{truncate(profile)}'; there are {known_names}")
     return _load_shipped_profile(profile)[0]
 
 
 @cache
 def _load_shipped_profile(profile: str) -> tuple[Network, str]:
-    raw = (shipped("nodes") / "networks" / f"{profile}.yaml").read_bytes()
+    raw = (find_shipped_folder("nodes") / "networks" / f"{profile}.yaml").read_bytes()
     return read_network(raw, f"nodes/networks/{profile}.yaml")
 
 
@@ -161,19 +161,19 @@ def _build_jitter(spread: Fraction | Micros) -> Jitter:
     return Jitter(absolute_us=spread) if isinstance(spread, int) else Jitter(share=spread)
 
 
-def delays_between(offices: Sequence[OfficeProfile], network: Network) -> Mapping[Pair, Micros]:
+def compute_delays(offices: Sequence[OfficeProfile], network: Network) -> Mapping[OfficePair, Micros]:
     """Compute the one-way delay for every ordered pair of different offices, whether or not they have a link.
 
     Raise UsageError if the delays come from a table that lacks a pair.
     """
-    link_delays: dict[Pair, Micros] = {}
+    link_delays: dict[OfficePair, Micros] = {}
     for link in network.links:
         if link.delay_us is not None:
             link_delays[link.first, link.second] = link.delay_us
             if not link.one_way:
                 link_delays[link.second, link.first] = link.delay_us
 
-    delays: dict[Pair, Micros] = {}
+    delays: dict[OfficePair, Micros] = {}
     for sender, receiver in permutations(offices, 2):
         pair = (sender.code, receiver.code)
         delays[pair] = link_delays[pair] if pair in link_delays else _find_default_delay_us(sender, receiver, network)
@@ -195,7 +195,7 @@ def _find_default_delay_us(sender: OfficeProfile, receiver: OfficeProfile, netwo
     )
 
 
-def without_table(offices: Sequence[OfficeProfile], network: Network) -> Network:
+def inline_delay_table(offices: Sequence[OfficeProfile], network: Network) -> Network:
     """Replace the table of measured delays by one-way links, so that the network needs no separate file."""
     if not network.delays_us:
         return network
@@ -203,7 +203,7 @@ def without_table(offices: Sequence[OfficeProfile], network: Network) -> Network
     links_by_pair |= {(link.second, link.first): link for link in network.links if not link.one_way}
 
     links = []
-    for (sender, receiver), delay_us in delays_between(offices, network).items():
+    for (sender, receiver), delay_us in compute_delays(offices, network).items():
         if network.topology == "mesh" or (sender, receiver) in links_by_pair:
             link = links_by_pair.get((sender, receiver), Link(sender, receiver))
             links.append(replace(link, first=sender, second=receiver, delay_us=delay_us, one_way=True))
@@ -216,18 +216,18 @@ def without_table(offices: Sequence[OfficeProfile], network: Network) -> Network
 
 def _approximate_samples(link: Link, network: Network) -> Link:
     """Give a link the measured loss, and a uniform jitter with the same interquartile range. Keep its own values."""
-    samples = network.samples_of(link.first, link.second)
+    samples = network.find_samples(link.first, link.second)
     assert samples is not None, link
     delays_us = samples.delays_us
     interquartile_range_us = delays_us[3 * len(delays_us) // 4] - delays_us[len(delays_us) // 4]
-    measured_loss = Fraction(round(network.loss_of(link.first, link.second) * 10_000), 10_000)
+    measured_loss = Fraction(round(network.compute_loss(link.first, link.second) * 10_000), 10_000)
 
     jitter = link.jitter or Jitter(absolute_us=interquartile_range_us)
     loss = measured_loss if link.loss is None else link.loss
     return replace(link, jitter=jitter, loss=loss)
 
 
-def link_key(key: str, meaning: str) -> Key:
+def declare_link_key(key: str, meaning: str) -> Key:
     """Declare a key whose value is the two offices at the ends of a link."""
     return Key(
         key,
@@ -237,7 +237,7 @@ def link_key(key: str, meaning: str) -> Key:
     )
 
 
-def _read_link_ends(offices: ParsedList, key: str, report: ProblemReport) -> Pair | None:
+def _read_link_ends(offices: ParsedList, key: str, report: ProblemReport) -> OfficePair | None:
     """Read exactly two different offices. Report any other list and return None."""
     ends = [item for item in offices.items if isinstance(item, Leaf)]
     if len(offices.items) != 2 or len(ends) != 2:
@@ -256,7 +256,7 @@ def _read_jitter(leaf: Leaf, _context: Context) -> Jitter:
 
 
 def _write_jitter(jitter: Jitter) -> str:
-    return format_duration(jitter.absolute_us) if jitter.absolute_us else share_text(jitter.share)
+    return format_duration(jitter.absolute_us) if jitter.absolute_us else format_exact_share(jitter.share)
 
 
 _DELAY: Final = Key("delay", Scalar("duration"), "how long a message takes, one way")
@@ -267,9 +267,9 @@ _BANDWIDTH: Final = Key(
 )
 _LINK: Final = Group(
     "link",
-    with_defaults(
+    document_defaults(
         Link,
-        replace(link_key("between", "the two offices"), required=True, attribute=("first", "second")),
+        replace(declare_link_key("between", "the two offices"), required=True, attribute=("first", "second")),
         _DELAY,
         _JITTER,
         _LOSS,
@@ -279,7 +279,7 @@ _LINK: Final = Group(
     value=Link,
 )
 
-SHAPE_WORDS: Final = OneOf(
+DELAY_SHAPE_WORDS: Final = OneOf(
     "shape",
     {
         "normal": "a bell curve",
@@ -323,7 +323,7 @@ NETWORK: Final = Group(
         _JITTER,
         Key(
             "shape",
-            SHAPE_WORDS,
+            DELAY_SHAPE_WORDS,
             "how the variation is spread",
             default="the profile's",
         ),
@@ -355,14 +355,14 @@ NETWORK: Final = Group(
 )
 
 
-Fetch = Callable[[Leaf], bytes | None]
+FileFetcher = Callable[[Leaf], bytes | None]
 """Reads a file that a scenario names, in or below the scenario's folder. On failure, reports why and returns None."""
 
 
-def parse_network_settings(top: ParsedMapping, fetch: Fetch, context: Context) -> Network:
+def parse_network_settings(top: ParsedMapping, fetch: FileFetcher, context: Context) -> Network:
     """Parse `network`: load its profile and apply the scenario's overrides. `fetch` reads the table of delays."""
     report = context.report
-    block = top.block("network") or ParsedMapping(top.position_of("network"))
+    block = top.block("network") or ParsedMapping(top.locate_key("network"))
     profile = block.get("profile", str) or "geographic"
     defaults = load_network(profile)
 
@@ -381,17 +381,17 @@ def parse_network_settings(top: ParsedMapping, fetch: Fetch, context: Context) -
 
     if network.shape == _MEASURED and (profile != _MEASURED or network.topology != "mesh"):
         message = "the shape 'measured' needs a table with every pair"
-        report.add("E209", block.position_of("shape"), message, "write 'profile: measured' and 'topology: mesh'")
+        report.add("E209", block.locate_key("shape"), message, "write 'profile: measured' and 'topology: mesh'")
     if network.topology == "links" and "links" not in block.key_positions:
-        report.add("E209", block.position_of("topology"), "this network has no line at all", "write 'links: [...]'")
+        report.add("E209", block.locate_key("topology"), "this network has no line at all", "write 'links: [...]'")
     return network
 
 
 def _parse_links(block: ParsedMapping, context: Context) -> tuple[Link, ...]:
     """Parse the valid links, and report each that repeats a direction of an earlier one."""
-    links_by_pair: dict[Pair, Link] = {}
+    links_by_pair: dict[OfficePair, Link] = {}
     for link_block in block.blocks("links"):
-        link = build(_LINK, link_block, context)
+        link = build_group_value(_LINK, link_block, context)
         if link is None:
             continue
         directions = [(link.first, link.second)]
@@ -402,14 +402,14 @@ def _parse_links(block: ParsedMapping, context: Context) -> tuple[Link, ...]:
         if repeated_directions:
             sender, receiver = repeated_directions[0]
             message = f"the line from {sender} to {receiver} stands twice"
-            context.report.add("E408", link_block.position_of("between"), message, "take one of the two away")
+            context.report.add("E408", link_block.locate_key("between"), message, "take one of the two away")
         links_by_pair |= dict.fromkeys(directions, link)
     return tuple(dict.fromkeys(links_by_pair.values()))
 
 
 def _load_delay_table(
-    block: ParsedMapping, profile: str, offices: tuple[OfficeId, ...], fetch: Fetch, report: ProblemReport
-) -> tuple[Mapping[Pair, Micros], Mapping[Pair, Samples]]:
+    block: ParsedMapping, profile: str, offices: tuple[OfficeId, ...], fetch: FileFetcher, report: ProblemReport
+) -> tuple[Mapping[OfficePair, Micros], Mapping[OfficePair, Samples]]:
     """Load the delay of each pair and, for the shape `measured`, its samples. Both are empty without a valid table."""
     path = _find_delay_table_path(block, profile, report)
     if path is None:
@@ -418,8 +418,8 @@ def _load_delay_table(
     if raw is None:
         return {}, {}
 
-    samples: dict[Pair, Samples] = {}
-    delays_us: Mapping[Pair, Micros]
+    samples: dict[OfficePair, Samples] = {}
+    delays_us: Mapping[OfficePair, Micros]
     try:
         if block.get("shape", str) == _MEASURED:
             samples = dict(read_samples(raw, path.text))
@@ -448,21 +448,21 @@ def _find_delay_table_path(block: ParsedMapping, profile: str, report: ProblemRe
 
     if path is None and "delays" not in block.key_positions:
         message = "'measured' needs the key 'delays': a CSV file beside this one"
-        report.add("E203", block.position_of("profile"), message, "write 'delays: delays.csv'")
+        report.add("E203", block.locate_key("profile"), message, "write 'delays: delays.csv'")
     return path
 
 
-def network_lines(network: Network, origin_of: Callable[[str], str]) -> Iterator[Line]:
+def write_network_lines(network: Network, origin_of: Callable[[str], str]) -> Iterator[YamlLine]:
     """Write `network` as lines of a scenario file, with its defaults. `origin_of` gives the source of a value."""
     texts = write_fields(NETWORK.fields, network)
-    yield Line("network:")
-    yield Line(f"  profile: {texts.pop('profile')}", "network.profile")
+    yield YamlLine("network:")
+    yield YamlLine(f"  profile: {texts.pop('profile')}", "network.profile")
     for key, text in texts.items():
         origin = origin_of(f"network.{key}")
         remark = f"profile {network.profile}" if origin.startswith("default") else origin
-        yield Line(f"  {key}: {text}", remark=remark)
+        yield YamlLine(f"  {key}: {text}", remark=remark)
 
     if network.links:
-        yield Line("  links:", "network.links")
+        yield YamlLine("  links:", "network.links")
     for link in network.links:
-        yield Line(f"    - {in_braces(write_fields(_LINK.fields, link))}")
+        yield YamlLine(f"    - {format_inline_mapping(write_fields(_LINK.fields, link))}")

@@ -11,9 +11,9 @@ from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.problems import InvalidValue, Problem, ScenarioError
-from ipchain.scenario.yaml.forms import Form, Parse, Value, form, not_listed
+from ipchain.scenario.yaml.forms import Form, Parse, Value, explain_unlisted_word, open_form
 from ipchain.scenario.yaml.tree import read_tree
-from ipchain.scenario.yaml.values import duration, free_text, share, speed
+from ipchain.scenario.yaml.values import parse_bandwidth, parse_duration, parse_free_text, parse_share
 
 Topology = Literal["mesh", "links"]
 Distribution = Literal["normal", "uniform", "exponential"]
@@ -60,7 +60,7 @@ class _Bandwidth(Struct, frozen=True):
 def parse_network_profile(raw: bytes, file_name: str) -> NetworkProfile:
     """Parse the file of a profile. Raise ScenarioError with all its problems."""
     problems: list[Problem] = []
-    file = form(read_tree(raw, file_name), "a network file", _KEYS, problems)
+    file = open_form(read_tree(raw, file_name), "a network file", _KEYS, problems)
     profile = _read_profile(file) if file else None
     if problems or profile is None:
         raise ScenarioError(problems)
@@ -69,16 +69,16 @@ def parse_network_profile(raw: bytes, file_name: str) -> NetworkProfile:
 
 def _read_profile(file: Form) -> NetworkProfile | None:
     """Read every key, so that all problems are reported. Return None if a value is missing or invalid."""
-    name = file.value("name", free_text)
-    about = file.value("about", free_text)
+    name = file.value("name", parse_free_text)
+    about = file.value("about", parse_free_text)
     topology: Topology | None = _read_sourced_value(file, "topology", _make_word_parser(_TOPOLOGIES))
     delay = _read_sourced_value(file, "delay", _parse_delay)
     jitter: Fraction | Micros | None = _read_sourced_value(file, "jitter", _parse_jitter)
     shape: Distribution | None = _read_sourced_value(file, "shape", _make_word_parser(_SHAPES))
-    loss = _read_sourced_value(file, "loss", share)
-    duplicate = _read_sourced_value(file, "duplicate", share)
+    loss = _read_sourced_value(file, "loss", parse_share)
+    duplicate = _read_sourced_value(file, "duplicate", parse_share)
     bandwidth = _read_sourced_value(file, "bandwidth", _parse_link_bandwidth)
-    disk_us = _read_sourced_value(file, "disk", duration)
+    disk_us = _read_sourced_value(file, "disk", parse_duration)
 
     if name is None or about is None or topology is None:
         return None
@@ -105,32 +105,32 @@ def _read_sourced_value(file: Form, key: str, parse: Parse[Value]) -> Value | No
     group = file.part(key, ("value", "source"))
     if group is None:
         return None
-    group.value("source", free_text)
+    group.value("source", parse_free_text)
     return group.value("value", parse)
 
 
 def _parse_delay(text: str) -> _Delay | InvalidValue:
     if text in {BY_DISTANCE, BY_TABLE}:
         return _Delay(None)
-    delay_us = duration(text)
+    delay_us = parse_duration(text)
     return delay_us if isinstance(delay_us, InvalidValue) else _Delay(delay_us)
 
 
 def _parse_link_bandwidth(text: str) -> _Bandwidth | InvalidValue:
     if text == NO_LIMIT:
         return _Bandwidth(None)
-    bandwidth_bps = speed(text)
+    bandwidth_bps = parse_bandwidth(text)
     return bandwidth_bps if isinstance(bandwidth_bps, InvalidValue) else _Bandwidth(bandwidth_bps)
 
 
 def _parse_jitter(text: str) -> Fraction | Micros | InvalidValue:
     if "%" in text or "/" in text:
-        return share(text)
-    return duration(text)
+        return parse_share(text)
+    return parse_duration(text)
 
 
 def _make_word_parser(words: Mapping[str, Value]) -> Parse[Value]:
     def parse(text: str) -> Value | InvalidValue:
-        return words[text] if text in words else not_listed(text, tuple(words))
+        return words[text] if text in words else explain_unlisted_word(text, tuple(words))
 
     return parse

@@ -16,7 +16,7 @@ from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, ListOf,
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
 from ipchain.scenario.sections.expectations import GUARANTEE_WORDS, METRIC_WORDS, Expectation
 from ipchain.scenario.sections.metric_words import STATS
-from ipchain.scenario.yaml.writing import Data, Line, one_line
+from ipchain.scenario.yaml.writing import YamlData, YamlLine, format_inline_yaml
 from ipchain.structs import replaceable
 
 QuestionKind = Literal[
@@ -114,7 +114,7 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
 }
 """The meaning and the slots of each kind of question."""
 
-SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
+QUESTION_SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
     kind: tuple(slot.key for slot in slots) for kind, (_, slots) in _KINDS.items()
 }
 """The names of the slots of each kind. A single value, as in `{owner: RIGHT}`, fills the first."""
@@ -150,15 +150,15 @@ ASK: Final = Key(
 )
 
 
-def written_questions(top: ParsedMapping) -> list[ParsedMapping]:
+def list_question_blocks(top: ParsedMapping) -> list[ParsedMapping]:
     """List the mappings under `ask`, which has either one question or a list of them."""
     single_question = top.block(ASK.key)
     return top.blocks(ASK.key) if single_question is None else [single_question]
 
 
-def written_slots(block: ParsedMapping) -> dict[str, Leaf]:
+def read_slot_leaves(block: ParsedMapping) -> dict[str, Leaf]:
     """Return the written values of a valid question by slot, with their positions in the file."""
-    slots = SLOTS[cast("QuestionKind", block.word)]
+    slots = QUESTION_SLOTS[cast("QuestionKind", block.word)]
     if single_value := block.leaf(block.word):
         return {slots[0]: single_value}
 
@@ -169,30 +169,30 @@ def written_slots(block: ParsedMapping) -> dict[str, Leaf]:
 
 def parse_question(block: ParsedMapping) -> Question:
     """Parse a valid question, without its `but_for`."""
-    slots: dict[str, Any] = {slot: leaf.value for slot, leaf in written_slots(block).items()}
+    slots: dict[str, Any] = {slot: leaf.value for slot, leaf in read_slot_leaves(block).items()}
     if slots.get("stat") == "p50":
         slots["stat"] = "median"
     return Question(cast("QuestionKind", block.word), **slots)
 
 
-def slots_of(question: Question) -> dict[str, str]:
+def format_slots(question: Question) -> dict[str, str]:
     """Format the filled slots of a question as `ask` writes them."""
-    values = {slot: getattr(question, slot) for slot in SLOTS[question.kind]}
+    values = {slot: getattr(question, slot) for slot in QUESTION_SLOTS[question.kind]}
     return {slot: str(value) for slot, value in values.items() if value}
 
 
-def question_data(question: Question) -> dict[str, Data]:
+def encode_question(question: Question) -> dict[str, YamlData]:
     """Convert a question to plain data, which `loader.question_of` reads back."""
-    slots: dict[str, Data] = {**slots_of(question)}
-    data: dict[str, Data] = {question.kind: slots}
+    slots: dict[str, YamlData] = {**format_slots(question)}
+    data: dict[str, YamlData] = {question.kind: slots}
     if question.but_for:
         data["but_for"] = [*question.but_for]
     return data
 
 
-def ask_lines(questions: Sequence[Question]) -> Iterator[Line]:
+def write_ask_lines(questions: Sequence[Question]) -> Iterator[YamlLine]:
     """Write `ask` as lines of a scenario file. Write nothing if there is no question."""
     if questions:
-        yield Line(f"{ASK.key}:", ASK.key)
+        yield YamlLine(f"{ASK.key}:", ASK.key)
     for question in questions:
-        yield Line(f"  - {one_line(question_data(question))}")
+        yield YamlLine(f"  - {format_inline_yaml(encode_question(question))}")

@@ -9,8 +9,8 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.governance.settings import Emergency, Endorse, LedgerSettings, SettingsChange, settings_in
-from ipchain.office.endorsements import ACTS
+from ipchain.governance.settings import Emergency, Endorse, LedgerSettings, SettingsChange, parse_settings_change
+from ipchain.office.endorsements import ENDORSABLE_ACTS
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
     Context,
@@ -25,11 +25,11 @@ from ipchain.scenario.reading.binding import (
     read_value,
 )
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, leaves
-from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces
+from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping
 from ipchain.suggestions import format_short_list
 
-LARGEST: Final = 999_999_999
+MAX_BLOCK_NUMBER: Final = 999_999_999
 """The highest block number that a motion may name."""
 
 
@@ -55,7 +55,7 @@ def _read_endorse(block: ParsedMapping, context: Context) -> Endorse:
 
 ENDORSE: Final = Key(
     "endorse",
-    MappingOf(OneOf("act to endorse", {act: f"every '{act}'" for act in ACTS}), Scalar("whole")),
+    MappingOf(OneOf("act to endorse", {act: f"every '{act}'" for act in ENDORSABLE_ACTS}), Scalar("whole")),
     "how many offices must sign each of these acts, the one that enters it included",
     default="one",
     read=_read_endorse,
@@ -89,7 +89,7 @@ def _read_emergency(block: ParsedMapping, context: Context) -> Emergency | None:
     if not {"signers", "after_us"} <= fields.keys():
         return None
 
-    for leaf in leaves(block.fields["signers"]):
+    for leaf in iter_leaves(block.fields["signers"]):
         if context.offices and leaf.text not in context.offices:
             message = f"{leaf.text} is no member, and cannot sign in an emergency"
             context.report.add("E614", leaf.spot, message, f"name members: {format_short_list(context.offices)}")
@@ -126,10 +126,10 @@ def parse_settings(governance: ParsedMapping, context: Context) -> LedgerSetting
     return LedgerSettings(**read_fields((ENDORSE, EMERGENCY), governance, context))
 
 
-def proposed_settings(motion: ParsedMapping, context: Context) -> SettingsChange | None:
+def read_proposed_settings(motion: ParsedMapping, context: Context) -> SettingsChange | None:
     """Read the change that an `upgrade` motion with `endorse` or `from_block` proposes. Return None after an error."""
     from_block = read_value(FROM_BLOCK, motion, context) or 0
-    if from_block > LARGEST:
+    if from_block > MAX_BLOCK_NUMBER:
         context.report.add("E302", motion.fields["from_block"].spot, "no run has so many blocks", "write a smaller one")
 
     if "endorse" in motion.key_positions:
@@ -139,7 +139,7 @@ def proposed_settings(motion: ParsedMapping, context: Context) -> SettingsChange
     version = motion.leaf("version")
     if version is None:
         return None
-    change = settings_in(version.text)
+    change = parse_settings_change(version.text)
     if change is None:
         message = "only a schema and 'endorse' begin at a named block"
         note = "write 'version: schema 2', or take it away"
@@ -150,7 +150,7 @@ def proposed_settings(motion: ParsedMapping, context: Context) -> SettingsChange
 
 def read_schema(leaf: Leaf, context: Context) -> int | None:
     """Read the number from a version such as `schema 2`. Report any other text and return None."""
-    change = settings_in(leaf.text)
+    change = parse_settings_change(leaf.text)
     if change is None or change != SettingsChange(change.schema):
         message = "a version here is the word 'schema' and a whole number"
         context.report.add("E302", leaf.spot, message, "write 'schema 2'")
@@ -158,18 +158,18 @@ def read_schema(leaf: Leaf, context: Context) -> int | None:
     return change.schema
 
 
-def settings_lines(settings: LedgerSettings) -> Iterator[Line]:
+def write_settings_lines(settings: LedgerSettings) -> Iterator[YamlLine]:
     """Write the settings as lines under `governance` in a scenario file."""
     if settings.endorse:
         counts = {act: str(count) for act, count in settings.endorse}
-        yield Line(f"  endorse: {in_braces(counts)}", "governance.endorse")
+        yield YamlLine(f"  endorse: {format_inline_mapping(counts)}", "governance.endorse")
     if clause := settings.emergency:
         texts = {
             "signers": format_inline_list(clause.signers),
             "after": format_duration(clause.after_us),
             "needed": str(clause.needed),
         }
-        yield Line(f"  emergency: {in_braces(texts)}", "governance.emergency")
+        yield YamlLine(f"  emergency: {format_inline_mapping(texts)}", "governance.emergency")
 
 
 def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool, has_non_validators: bool) -> None:

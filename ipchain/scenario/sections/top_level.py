@@ -18,7 +18,7 @@ from ipchain.scenario.reading.binding import (
     OneOf,
     Scalar,
     Variants,
-    with_defaults,
+    document_defaults,
 )
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping
 from ipchain.scenario.sections.answers import ANSWERS
@@ -27,7 +27,7 @@ from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.consensus import MODEL_WORDS as CONSENSUS_MODELS
 from ipchain.scenario.sections.costs import CLIENTS, COSTS
 from ipchain.scenario.sections.dating import DATED_BY
-from ipchain.scenario.sections.expectations import CHECK
+from ipchain.scenario.sections.expectations import EXPECTATION
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.governance import GOVERNANCE
 from ipchain.scenario.sections.governance import GOVERNANCE_WORDS as GOVERNANCE_MODELS
@@ -112,7 +112,7 @@ def _read_authors(authors: ParsedList, _context: Context) -> tuple[str, ...]:
     return tuple(names)
 
 
-HEADER: Final = with_defaults(
+HEADER: Final = document_defaults(
     Scenario,
     Key("title", Scalar("text"), "one line for humans", required=True),
     Key("description", Scalar("text"), "why this scenario exists", default="none"),
@@ -230,7 +230,7 @@ TOP: Final = Group(
         Key("voters", VOTERS, "how the offices vote on these motions", default="all vote yes at once"),
         Key("faults", ListOf(FAULT, least=0), "what goes wrong", default="none"),
         SWITCHED_OFF,
-        Key("expect", ListOf(CHECK, least=0), "what must hold", default="nothing to judge"),
+        Key("expect", ListOf(EXPECTATION, least=0), "what must hold", default="nothing to judge"),
         ASK,
         ANSWERS,
         Key(

@@ -22,19 +22,19 @@ from ipchain.scenario.reading.binding import (
     MappingOf,
     OneOf,
     Scalar,
-    build,
+    build_group_value,
     read_fields,
     read_offices,
     write_fields,
 )
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.reading.parsed import ParsedMapping, leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, iter_leaves
 from ipchain.scenario.sections.steps.loads import LOAD_WORDS
-from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping, quote_if_needed
 
-DECISION: Final[DecisionKind] = "upgrade"
+LOAD_MOTION_KIND: Final[DecisionKind] = "upgrade"
 """The kind of every motion of the load. Its version names no law or setting, so adopting it changes nothing."""
-PREFIX: Final = "motions/"
+LOAD_MOTION_PREFIX: Final = "motions/"
 """The prefix of the names of these motions. No step can have such a name."""
 DRAWN: Final = "drawn"
 _CLOSING_US: Final[Micros] = 15 * SECOND
@@ -157,10 +157,10 @@ def parse_voting(top: ParsedMapping, duration_us: Micros, context: Context) -> V
         report.add("E209", top.key_positions["motions"], message, "write steps with 'propose' and 'vote'")
         return None
 
-    voting_period_us = constitution.rule_for(DECISION).period_us
+    voting_period_us = constitution.rule_for(LOAD_MOTION_KIND).period_us
     reserved_us = voting_period_us + _CLOSING_US
     defaults = {"at_offices": constitution.members, "from_us": 0, "until_us": duration_us - reserved_us}
-    motions: MotionLoad | None = build(MOTIONS, block, context, **defaults)
+    motions: MotionLoad | None = build_group_value(MOTIONS, block, context, **defaults)
     if motions is None:
         return None
     if min(motions.until_us, duration_us) <= motions.from_us:
@@ -188,7 +188,7 @@ def _parse_voters(block: ParsedMapping, context: Context) -> tuple[dict[OfficeId
         blocs[name] = Bloc(support=bloc_voter.support, **fields)
         if "offices" not in bloc_block.fields:
             continue
-        for leaf in leaves(bloc_block.fields["offices"]):
+        for leaf in iter_leaves(bloc_block.fields["offices"]):
             first_bloc = bloc_by_office.setdefault(leaf.text, name)
             if first_bloc != name:
                 message = f"{leaf.text} is in the bloc '{first_bloc}' already"
@@ -207,19 +207,19 @@ def _list_named_blocks(block: ParsedMapping, key: str) -> list[tuple[str, Parsed
     return [(name, value) for name, value in parent.fields.items() if isinstance(value, ParsedMapping)]
 
 
-def voting_lines(voting: Voting | None) -> Iterator[Line]:
+def write_voting_lines(voting: Voting | None) -> Iterator[YamlLine]:
     """Write `motions` and `voters` as lines of a scenario file, with all settings of every office."""
     if voting is None:
         return
-    yield Line(f"motions: {in_braces(write_fields(MOTIONS.fields, voting.motions))}", "motions")
-    yield Line("voters:", "voters")
+    yield YamlLine(f"motions: {format_inline_mapping(write_fields(MOTIONS.fields, voting.motions))}", "motions")
+    yield YamlLine("voters:", "voters")
     if voting.blocs:
-        yield Line("  blocs:")
+        yield YamlLine("  blocs:")
     for name, bloc in voting.blocs.items():
         texts = {"offices": format_inline_list(bloc.offices), **write_fields((_COHESION, SUPPORT), bloc)}
-        yield Line(f"    {quoted(name)}: {in_braces(texts)}")
+        yield YamlLine(f"    {quote_if_needed(name)}: {format_inline_mapping(texts)}")
 
-    yield Line("  offices:")
+    yield YamlLine("  offices:")
     always_written_keys = [replace(key, always=True) for key in _VOTER_KEYS]
     for office, voter in voting.voters.items():
-        yield Line(f"    {office}: {in_braces(write_fields(always_written_keys, voter))}")
+        yield YamlLine(f"    {office}: {format_inline_mapping(write_fields(always_written_keys, voter))}")

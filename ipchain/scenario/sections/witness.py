@@ -17,12 +17,12 @@ from ipchain.scenario.reading.binding import (
     Group,
     Key,
     Scalar,
-    build,
+    build_group_value,
     read_offices,
     write_fields,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.yaml.writing import Line, in_braces
+from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping
 from ipchain.structs import replaceable
 
 WITNESS_AGREES: Final = "witness-agrees"
@@ -61,7 +61,7 @@ WITNESS: Final = Group(
 def parse_witness(top: ParsedMapping, context: Context) -> Witness | None:
     """Parse `witness`. Return None if the key is absent or invalid."""
     block = top.block("witness")
-    return None if block is None else build(WITNESS, block, context, reads=context.offices)
+    return None if block is None else build_group_value(WITNESS, block, context, reads=context.offices)
 
 
 def check_has_witness(top: ParsedMapping, report: ProblemReport) -> None:
@@ -75,15 +75,15 @@ def check_has_witness(top: ParsedMapping, report: ProblemReport) -> None:
         metric_block = expectation.block("limit") or expectation
         leaf = expectation.leaf(expectation.word) or metric_block.leaf("metric")
         if leaf and leaf.text in {WITNESS_AGREES, TIME_TO_WITNESSED}:
-            report.add("E209", leaf.spot, *without_witness(leaf.text))
+            report.add("E209", leaf.spot, *describe_missing_witness(leaf.text))
 
 
-def without_witness(word: str) -> tuple[str, str]:
+def describe_missing_witness(word: str) -> tuple[str, str]:
     """Return the error message and the remedy for a guarantee or metric that needs a witness."""
     return f"'{word}' needs a witness, and this scenario has none", "add 'witness: {every: 6 h}'"
 
 
-def witness_lines(witness: Witness | None) -> Iterator[Line]:
+def write_witness_lines(witness: Witness | None) -> Iterator[YamlLine]:
     """Write `witness` as a line of a scenario file. Write nothing if there is no witness."""
     if witness is not None:
-        yield Line(f"witness: {in_braces(write_fields(WITNESS.fields, witness))}", "witness")
+        yield YamlLine(f"witness: {format_inline_mapping(write_fields(WITNESS.fields, witness))}", "witness")

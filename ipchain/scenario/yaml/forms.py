@@ -13,7 +13,7 @@ from msgspec import Struct
 from ipchain.problems import InvalidValue, Position, Problem, truncate
 from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.values import calendar_date, free_text
+from ipchain.scenario.yaml.values import parse_date, parse_free_text
 from ipchain.suggestions import did_you_mean
 
 Value = TypeVar("Value")
@@ -66,11 +66,11 @@ class Form(Struct, frozen=True):
         if fact_form is None:
             return None
         value = fact_form.value("value", parse)
-        source = fact_form.value("source", free_text)
-        as_of = fact_form.value("as_of", calendar_date)
-        confidence = fact_form.value("confidence", one_of(Confidence))
-        note = fact_form.value("note", free_text, needed=False)
-        article = fact_form.value(ARTICLE, free_text, needed=False)
+        source = fact_form.value("source", parse_free_text)
+        as_of = fact_form.value("as_of", parse_date)
+        confidence = fact_form.value("confidence", make_enum_parser(Confidence))
+        note = fact_form.value("note", parse_free_text, needed=False)
+        article = fact_form.value(ARTICLE, parse_free_text, needed=False)
         if value is None or source is None or as_of is None or confidence is None:
             return None
         return Fact(value, source, as_of, confidence, note or "", article or "")
@@ -81,7 +81,7 @@ class Form(Struct, frozen=True):
         entry = self.node.entry(key)
         if node is None or entry is None:
             return None
-        return form(node, f"'{key}'", keys, self.problems, entry.key.spot)
+        return open_form(node, f"'{key}'", keys, self.problems, entry.key.spot)
 
     def _find_node(self, key: str, *, needed: bool) -> Node | None:
         node = self.node.get(key)
@@ -100,7 +100,7 @@ class Form(Struct, frozen=True):
         self.problems.append(Problem(code, spot, message, note))
 
 
-def form(
+def open_form(
     node: Node, description: str, keys: Sequence[str], problems: list[Problem], spot: Position | None = None
 ) -> Form | None:
     """Open a mapping as a form, and report any key that is not in `keys`. Return None if it is not a mapping."""
@@ -115,12 +115,12 @@ def form(
     return Form(node, description, spot or node.spot, problems)
 
 
-def one_of(words: type[Word]) -> Parse[Word]:
+def make_enum_parser(words: type[Word]) -> Parse[Word]:
     """Make a parser that converts a word to the member of the enum that has it as its value."""
     members_by_word = {str(word.value): word for word in words}
 
     def parse(text: str) -> Word | InvalidValue:
-        return members_by_word.get(text) or not_listed(text, tuple(members_by_word))
+        return members_by_word.get(text) or explain_unlisted_word(text, tuple(members_by_word))
 
     return parse
 
@@ -129,11 +129,11 @@ def make_choice_parser(choices: Sequence[str]) -> Parse[str]:
     """Make a parser that accepts only these words."""
 
     def parse(text: str) -> str | InvalidValue:
-        return text if text in choices else not_listed(text, choices)
+        return text if text in choices else explain_unlisted_word(text, choices)
 
     return parse
 
 
-def not_listed(text: str, choices: Sequence[str]) -> InvalidValue:
+def explain_unlisted_word(text: str, choices: Sequence[str]) -> InvalidValue:
     """Build the error for a word that is not among the choices, and suggest the closest one."""
     return InvalidValue("E202", f"'{truncate(text)}' is not one of {', '.join(choices)}", did_you_mean(text, choices))

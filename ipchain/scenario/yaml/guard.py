@@ -15,7 +15,7 @@ from ipchain.problems import Position, Problem, Source
 from ipchain.scenario.yaml.parser import Event
 
 
-class Damage(NamedTuple):
+class TypographicCharacter(NamedTuple):
     """A typographic character: its common name, and the plain replacement as an error message describes it."""
 
     name: str
@@ -23,59 +23,62 @@ class Damage(NamedTuple):
 
 
 _CURLY: Final = "a curly quote"
-_SPACE: Final = Damage("a non-breaking space", "an ordinary space")
-_WIDE_SPACE: Final = Damage("a wide space", "an ordinary space")
+_SPACE: Final = TypographicCharacter("a non-breaking space", "an ordinary space")
+_WIDE_SPACE: Final = TypographicCharacter("a wide space", "an ordinary space")
 
-DAMAGE: Final = {
-    "\u201c": Damage(_CURLY, 'a straight quote (")'),
-    "\u201d": Damage(_CURLY, 'a straight quote (")'),
-    "\u201e": Damage(_CURLY, 'a straight quote (")'),
-    "\u00ab": Damage("an angle quote", 'a straight quote (")'),
-    "\u00bb": Damage("an angle quote", 'a straight quote (")'),
-    "\u2018": Damage(_CURLY, "a straight quote (')"),
-    "\u2019": Damage(_CURLY, "a straight quote (')"),
+TYPOGRAPHIC_CHARACTERS: Final = {
+    "\u201c": TypographicCharacter(_CURLY, 'a straight quote (")'),
+    "\u201d": TypographicCharacter(_CURLY, 'a straight quote (")'),
+    "\u201e": TypographicCharacter(_CURLY, 'a straight quote (")'),
+    "\u00ab": TypographicCharacter("an angle quote", 'a straight quote (")'),
+    "\u00bb": TypographicCharacter("an angle quote", 'a straight quote (")'),
+    "\u2018": TypographicCharacter(_CURLY, "a straight quote (')"),
+    "\u2019": TypographicCharacter(_CURLY, "a straight quote (')"),
     "\u00a0": _SPACE,
     "\u202f": _SPACE,
     "\u2007": _SPACE,
-    "\u2009": Damage("a thin space", "an ordinary space"),
+    "\u2009": TypographicCharacter("a thin space", "an ordinary space"),
     "\u3000": _WIDE_SPACE,
-    "\u200b": Damage("a space of no width", "nothing: delete it"),
-    "\u2010": Damage("a typographic hyphen", "a plain hyphen (-)"),
-    "\u2011": Damage("a non-breaking hyphen", "a plain hyphen (-)"),
-    "\u2013": Damage("an en dash", "a plain hyphen (-)"),
-    "\u2014": Damage("an em dash", "a plain hyphen (-)"),
-    "\u2212": Damage("a minus sign", "a plain hyphen (-)"),
-    "\uff1a": Damage("a full-width colon", "a plain colon and a space (: )"),
-    "\uff0c": Damage("a full-width comma", "a plain comma (,)"),
-    "\u3001": Damage("a full-width comma", "a plain comma (,)"),
-    "\uff3b": Damage("a full-width bracket", "a plain bracket ([)"),
-    "\uff3d": Damage("a full-width bracket", "a plain bracket (])"),
-    "\uff5b": Damage("a full-width brace", "a plain brace ({)"),
-    "\uff5d": Damage("a full-width brace", "a plain brace (})"),
-    "\uff02": Damage("a full-width quote", 'a straight quote (")'),
-    "\uff0d": Damage("a full-width hyphen", "a plain hyphen (-)"),
-    "\uff05": Damage("a full-width per cent sign", "a plain per cent sign (%)"),
-    "\uff0f": Damage("a full-width slash", "a plain slash (/)"),
-    **{chr(0xFF10 + digit): Damage("a full-width digit", f"a plain digit ({digit})") for digit in range(10)},
+    "\u200b": TypographicCharacter("a space of no width", "nothing: delete it"),
+    "\u2010": TypographicCharacter("a typographic hyphen", "a plain hyphen (-)"),
+    "\u2011": TypographicCharacter("a non-breaking hyphen", "a plain hyphen (-)"),
+    "\u2013": TypographicCharacter("an en dash", "a plain hyphen (-)"),
+    "\u2014": TypographicCharacter("an em dash", "a plain hyphen (-)"),
+    "\u2212": TypographicCharacter("a minus sign", "a plain hyphen (-)"),
+    "\uff1a": TypographicCharacter("a full-width colon", "a plain colon and a space (: )"),
+    "\uff0c": TypographicCharacter("a full-width comma", "a plain comma (,)"),
+    "\u3001": TypographicCharacter("a full-width comma", "a plain comma (,)"),
+    "\uff3b": TypographicCharacter("a full-width bracket", "a plain bracket ([)"),
+    "\uff3d": TypographicCharacter("a full-width bracket", "a plain bracket (])"),
+    "\uff5b": TypographicCharacter("a full-width brace", "a plain brace ({)"),
+    "\uff5d": TypographicCharacter("a full-width brace", "a plain brace (})"),
+    "\uff02": TypographicCharacter("a full-width quote", 'a straight quote (")'),
+    "\uff0d": TypographicCharacter("a full-width hyphen", "a plain hyphen (-)"),
+    "\uff05": TypographicCharacter("a full-width per cent sign", "a plain per cent sign (%)"),
+    "\uff0f": TypographicCharacter("a full-width slash", "a plain slash (/)"),
+    **{
+        chr(0xFF10 + digit): TypographicCharacter("a full-width digit", f"a plain digit ({digit})")
+        for digit in range(10)
+    },
 }
 
 
-def damage_in(text: str) -> int | None:
-    """Return the index of the first character that is in `DAMAGE`, or None if the text has none."""
+def find_typographic_character(text: str) -> int | None:
+    """Return the index of the first character that is in `TYPOGRAPHIC_CHARACTERS`, or None if the text has none."""
     for index, character in enumerate(text):
-        if character in DAMAGE:
+        if character in TYPOGRAPHIC_CHARACTERS:
             return index
     return None
 
 
-def name_of(character: str) -> str:
-    """Return the common name of a character in `DAMAGE`."""
-    return DAMAGE[character].name
+def describe_typographic_character(character: str) -> str:
+    """Return the common name of a character in `TYPOGRAPHIC_CHARACTERS`."""
+    return TYPOGRAPHIC_CHARACTERS[character].name
 
 
-MOST_BYTES: Final = 256 * 1024
-MOST_EVENTS: Final = 20_000
-MOST_DEPTH: Final = 24
+MAX_DATA_FILE_BYTES: Final = 256 * 1024
+MAX_DATA_FILE_EVENTS: Final = 20_000
+MAX_NESTING_DEPTH: Final = 24
 
 
 class TextLimits(NamedTuple):
@@ -86,13 +89,13 @@ class TextLimits(NamedTuple):
     advice: tuple[str, ...] = ()
 
 
-DATA_FILE: Final = TextLimits(MOST_BYTES, MOST_EVENTS)
+DATA_FILE_LIMITS: Final = TextLimits(MAX_DATA_FILE_BYTES, MAX_DATA_FILE_EVENTS)
 """For the files of offices, networks and keys."""
-SCENARIO: Final = TextLimits(
+SCENARIO_LIMITS: Final = TextLimits(
     4 << 20, 250_000, ("Repeat things with 'load' instead of writing each one down, or run it with '--allow-large'.",)
 )
 """Enough for the maximum steps and faults of `checking.limits`, with an expectation per step and all defaults."""
-LARGE_SCENARIO: Final = TextLimits(64 << 20, 4_000_000)
+LARGE_SCENARIO_LIMITS: Final = TextLimits(64 << 20, 4_000_000)
 
 # Byte order marks. UTF-32 comes first, because its mark begins with that of UTF-16.
 _BYTE_ORDER_MARKS: Final = (
@@ -125,7 +128,7 @@ class Refused(Exception):
         self.problem = problem
 
 
-def checked_text(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE) -> tuple[Source, str]:
+def decode_and_check_text(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE_LIMITS) -> tuple[Source, str]:
     """Decode a YAML text and prepare it for the parser. Raise Refused if it is too large or has forbidden characters.
 
     A tab that indents is refused, except in JSON, because its width would decide what the file means. Any other tab
@@ -160,7 +163,7 @@ def _refuse_indenting_tab(source: Source, text: str) -> None:
         raise Refused(Problem("E109", position, "a tab cannot be used here", "write spaces instead", wide=True))
 
 
-def guarded_events(
+def check_parser_events(
     source: Source, events: Iterable[Event], problems: list[Problem], limits: TextLimits
 ) -> Iterator[Event]:
     """Pass on the parser's events, and raise Refused as soon as they exceed a limit.
@@ -181,7 +184,7 @@ def guarded_events(
                 raise Refused(Problem("E111", event.spot, "a second document begins here", "one file is one scenario"))
         elif event.kind in {"list", "map"}:
             depth += 1
-            if depth > MOST_DEPTH:
+            if depth > MAX_NESTING_DEPTH:
                 raise Refused(_build_depth_problem(event.spot))
         elif event.kind == "end":
             depth -= 1
@@ -190,7 +193,7 @@ def guarded_events(
         yield event
 
 
-def encoding_of(raw: bytes) -> tuple[bytes, str]:
+def detect_encoding(raw: bytes) -> tuple[bytes, str]:
     """Return a text's byte order mark and its encoding. Without a mark, it is UTF-8."""
     for mark, encoding in _BYTE_ORDER_MARKS:
         if raw.startswith(mark):
@@ -200,7 +203,7 @@ def encoding_of(raw: bytes) -> tuple[bytes, str]:
 
 def _decode(raw: bytes, name: str) -> str:
     """Decode as UTF-8, or as the byte order mark says."""
-    mark, encoding = encoding_of(raw)
+    mark, encoding = detect_encoding(raw)
     if encoding == "UTF-32":
         raise Refused(Problem("E108", Position(Source(name, ()), 1, 1), "the file is written in UTF-32", _SAVE_AS_UTF8))
     body = raw[len(mark) :]
@@ -256,18 +259,18 @@ def _find_event_overflow(source: Source, text: str, limits: TextLimits) -> Posit
 def _find_excessive_nesting(source: Source) -> Position | None:
     """Find where a single line nests too deeply. The parser looks ahead within a line, at quadratic cost."""
     for number, line in enumerate(source.lines, 1):
-        if line.count("[") + line.count("{") <= MOST_DEPTH:
+        if line.count("[") + line.count("{") <= MAX_NESTING_DEPTH:
             continue
         depth = 0
         for match in _BRACKETS.finditer(line):
             depth += {"[": 1, "{": 1, "]": -1, "}": -1}.get(match[0], 0)
-            if depth > MOST_DEPTH:
+            if depth > MAX_NESTING_DEPTH:
                 return Position(source, number, match.start() + 1)
     return None
 
 
 def _build_depth_problem(position: Position) -> Problem:
-    return Problem("E107", position, f"this is nested more than {MOST_DEPTH} levels deep")
+    return Problem("E107", position, f"this is nested more than {MAX_NESTING_DEPTH} levels deep")
 
 
 def _build_event_count_problem(position: Position, limits: TextLimits) -> Problem:

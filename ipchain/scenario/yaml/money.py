@@ -52,7 +52,7 @@ _NUMBER: Final = re.compile(
 _FORMAT_HINT: Final = "write digits and one code, like '1000 USD'"
 
 
-def money(text: str) -> Money | InvalidValue:
+def parse_money(text: str) -> Money | InvalidValue:
     """Parse an amount such as `1000 USD`, `1,000 USD`, `EUR 850`, `850,00 €`, `1 000 CHF`, `US $850`, `850 pounds`."""
     normalised = " ".join(normalize("NFKC", text).split())
     excerpt = truncate(text)
@@ -95,7 +95,7 @@ def _resolve_currency(signs: Sequence[str], amount: int, excerpt: str, *, is_per
         message = f"'{excerpt}' is ambiguous: several currencies are written '{signs[0]}'"
         choices = " or ".join(f"'{amount} {code}'" for code in candidates[:4])
         return InvalidValue("E314", message, f"write {choices}")
-    return currency(candidates[0])
+    return parse_currency(candidates[0])
 
 
 def _list_possible_currencies(signs: Sequence[str]) -> list[str]:
@@ -120,7 +120,7 @@ def _look_up_sign(sign: str) -> list[str]:
     return [sign] if re.fullmatch("[A-Z]{3}", sign) else []
 
 
-def currency(text: str) -> str | InvalidValue:
+def parse_currency(text: str) -> str | InvalidValue:
     """Parse the code of a supported currency."""
     if text in CURRENCIES:
         return text

@@ -25,7 +25,7 @@ _CHINESE_UNITS: Final = {
 }  # fmt: skip
 
 
-def in_digits(text: str) -> str:
+def rewrite_with_digits(text: str) -> str:
     """Rewrite the text with digits for its numbers. Return it unchanged if no rule applies."""
     normalised = text.strip().lower()
 

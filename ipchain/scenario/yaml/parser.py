@@ -56,7 +56,7 @@ class NotYaml(Exception):
     problem_mark: tuple[int, int] | None = None
 
 
-def fast_events(source: Source, text: str) -> Iterator[Event]:
+def parse_with_libyaml(source: Source, text: str) -> Iterator[Event]:
     """Yield the events from libyaml. Raise NeedsFullParser if the text must be parsed again with ruamel.yaml."""
     if not yaml.__with_libyaml__ or _READ_DIFFERENTLY.search(text):
         raise NeedsFullParser
@@ -71,7 +71,7 @@ def fast_events(source: Source, text: str) -> Iterator[Event]:
         raise NeedsFullParser from error
 
 
-def full_events(source: Source, text: str) -> Iterator[Event]:
+def parse_with_ruamel(source: Source, text: str) -> Iterator[Event]:
     """Yield the events from ruamel.yaml. Raise NotYaml for a syntax error."""
     from ruamel.yaml.error import MarkedYAMLError, YAMLError  # noqa: PLC0415
     from ruamel.yaml.main import YAML  # noqa: PLC0415

@@ -15,7 +15,7 @@ from difflib import get_close_matches
 from typing import Final
 
 from ipchain.problems import InvalidValue, truncate
-from ipchain.scenario.yaml.number_words import in_digits
+from ipchain.scenario.yaml.number_words import rewrite_with_digits
 from ipchain.scenario.yaml.units import LEGAL_UNITS, TIME_UNITS, UNIT_ALIASES
 
 Parser = Callable[[str], object]
@@ -73,7 +73,7 @@ def explain_number_format(text: str, parse: Parser, code: str) -> InvalidValue |
     if len(text) > _MAX_CORRECTED_LENGTH:
         return None
 
-    with_digits = in_digits(text)
+    with_digits = rewrite_with_digits(text)
     if with_digits != text:
         error = InvalidValue(code, f"'{truncate(text)}' is not written in digits and units")
         error = suggest_spelling(error, with_digits, parse)

@@ -18,18 +18,18 @@ from msgspec import Struct
 
 from ipchain.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, truncate
 from ipchain.scenario.yaml.guard import (
-    DAMAGE,
-    DATA_FILE,
-    LARGE_SCENARIO,
-    SCENARIO,
+    DATA_FILE_LIMITS,
+    LARGE_SCENARIO_LIMITS,
+    SCENARIO_LIMITS,
+    TYPOGRAPHIC_CHARACTERS,
     Refused,
     TextLimits,
-    checked_text,
-    damage_in,
-    guarded_events,
-    name_of,
+    check_parser_events,
+    decode_and_check_text,
+    describe_typographic_character,
+    find_typographic_character,
 )
-from ipchain.scenario.yaml.parser import Event, NeedsFullParser, NotYaml, fast_events, full_events
+from ipchain.scenario.yaml.parser import Event, NeedsFullParser, NotYaml, parse_with_libyaml, parse_with_ruamel
 from ipchain.structs import replaceable
 
 # (part of the parser's message, our message, suggestion)
@@ -66,7 +66,7 @@ _LONE_WORD: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*)\s*$")
 _KEY_WITHOUT_SPACE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*):(?=[^\s:/])")
 
 
-def translated(error: NotYaml, source: Source) -> Problem:
+def explain_syntax_error(error: NotYaml, source: Source) -> Problem:
     """Turn a parser error into the problem E101, or into E110 if a typographic character caused it."""
     parser_message = f"{error.context} {error.problem}"
     if error.context_mark is not None and parser_message.startswith(_REPORTED_AT_OPENING):
@@ -74,7 +74,7 @@ def translated(error: NotYaml, source: Source) -> Problem:
     else:
         mark = error.problem_mark or error.context_mark
     if mark is None:
-        return unplaced(source)
+        return explain_error_without_position(source)
 
     # The parser counts lines and columns from 0, and may point past the last line.
     line = min(mark[0], max(0, len(source.lines) - 1))
@@ -100,7 +100,7 @@ def translated(error: NotYaml, source: Source) -> Problem:
     return Problem("E101", position, f"this is not YAML: {truncate(cause)}", wide=True)
 
 
-def unplaced(source: Source) -> Problem:
+def explain_error_without_position(source: Source) -> Problem:
     """Place a parser error that has no position at the first eight-digit escape, or else at the start of the file."""
     for line_number, line in enumerate(source.lines, 1):
         if escape := _LONG_ESCAPE.search(line):
@@ -116,12 +116,12 @@ def _check_typography(source: Source, line: int) -> Problem | None:
         if not 0 <= index < len(source.lines):
             continue
         without_comment = source.lines[index].split(" #")[0]
-        column = damage_in(without_comment)
+        column = find_typographic_character(without_comment)
         if column is not None:
             character = without_comment[column]
-            message = f"{name_of(character)} stands where YAML expects a plain character"
+            message = f"{describe_typographic_character(character)} stands where YAML expects a plain character"
             position = Position(source, index + 1, column + 1)
-            return Problem("E110", position, message, f"write {DAMAGE[character].instead}", wide=True)
+            return Problem("E110", position, message, f"write {TYPOGRAPHIC_CHARACTERS[character].instead}", wide=True)
     return None
 
 
@@ -178,7 +178,7 @@ def _measure_indent(line: str) -> int:
     return len(line) - len(line.lstrip())
 
 
-KNOWN_FILES: Final = 8
+PARSE_CACHE_SIZE: Final = 8
 """The number of parsed files to cache. All cells of a comparison come from the same few files."""
 
 
@@ -233,49 +233,49 @@ class MapNode(Struct, frozen=True):
 Node = ScalarNode | ListNode | MapNode
 
 
-def read_tree(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE) -> Node:
+def read_tree(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE_LIMITS) -> Node:
     """Parse one file into a tree. `name` is what messages call the file.
 
     Raises ScenarioError with every problem found (codes E101 and E104 to E113), and nothing else.
     """
-    tree, problems = tree_and_problems(raw, name, limits)
+    tree, problems = parse_tree(raw, name, limits)
     if tree is None or has_errors(problems):
         raise ScenarioError(problems)
     return tree
 
 
-def scenario_tree(raw: bytes, name: str, *, allow_large: bool) -> tuple[Node | None, tuple[Problem, ...]]:
+def parse_scenario_tree(raw: bytes, name: str, *, allow_large: bool) -> tuple[Node | None, tuple[Problem, ...]]:
     """Parse a scenario file, with a cache. With `allow_large`, retry under higher limits if it is too large."""
-    tree, problems = _parse_cached(raw, name, SCENARIO)
+    tree, problems = _parse_cached(raw, name, SCENARIO_LIMITS)
     if allow_large and any(problem.code == "E107" for problem in problems):
-        return _parse_cached(raw, name, LARGE_SCENARIO)
+        return _parse_cached(raw, name, LARGE_SCENARIO_LIMITS)
     return tree, problems
 
 
-def tree_and_problems(
-    raw: str | bytes, name: str, limits: TextLimits = DATA_FILE
+def parse_tree(
+    raw: str | bytes, name: str, limits: TextLimits = DATA_FILE_LIMITS
 ) -> tuple[Node | None, tuple[Problem, ...]]:
     """Parse a file, and return its tree and its problems. There can be both; the tree is None if parsing failed."""
     problems: list[Problem] = []
     source = Source(name, ())
     tree: Node | None = None
     try:
-        source, text = checked_text(raw, name, limits)
+        source, text = decode_and_check_text(raw, name, limits)
         try:
-            events = guarded_events(source, fast_events(source, text), problems, limits)
+            events = check_parser_events(source, parse_with_libyaml(source, text), problems, limits)
             tree = _TreeBuilder(source, events, problems).build()
         except NeedsFullParser:
             problems.clear()
-            events = guarded_events(source, full_events(source, text), problems, limits)
+            events = check_parser_events(source, parse_with_ruamel(source, text), problems, limits)
             tree = _TreeBuilder(source, events, problems).build()
     except Refused as refusal:
         problems.append(refusal.problem)
     except NotYaml as error:
-        problems.append(translated(error, source))
+        problems.append(explain_syntax_error(error, source))
     return tree, in_order(problems)
 
 
-_parse_cached: Final = lru_cache(maxsize=KNOWN_FILES)(tree_and_problems)
+_parse_cached: Final = lru_cache(maxsize=PARSE_CACHE_SIZE)(parse_tree)
 
 
 class _TreeBuilder:
@@ -354,11 +354,11 @@ def _rejoin_thousands(entries: dict[str, Entry], key: ScalarNode, value: Node) -
     if not entries or not isinstance(value, ScalarNode) or value.text:
         return None
     previous_entry = next(reversed(entries.values()))
-    number = one_number(previous_entry.value, key)
+    number = join_split_number(previous_entry.value, key)
     return Entry(previous_entry.key, number) if number else None
 
 
-def one_number(first: Node, second: Node) -> ScalarNode | None:
+def join_split_number(first: Node, second: Node) -> ScalarNode | None:
     """Join two values that YAML split at a comma between digits. Return None if they are not written that way."""
     if not isinstance(first, ScalarNode) or not isinstance(second, ScalarNode):
         return None

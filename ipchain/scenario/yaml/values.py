@@ -15,7 +15,11 @@ from typing import Final
 from ipchain.names import DAY, SECOND, Micros
 from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.legal_profile import Term
-from ipchain.scenario.yaml.guard import DAMAGE, damage_in, name_of
+from ipchain.scenario.yaml.guard import (
+    TYPOGRAPHIC_CHARACTERS,
+    describe_typographic_character,
+    find_typographic_character,
+)
 from ipchain.scenario.yaml.suggestions import (
     Parser,
     Quantity,
@@ -31,10 +35,10 @@ from ipchain.scenario.yaml.suggestions import (
 )
 from ipchain.scenario.yaml.units import LEGAL_UNITS, RATE_UNITS, SIZE_UNITS, SPEED_UNITS, TIME_UNITS, UNIT_ALIASES
 
-LONGEST: Final[Micros] = 1_000 * DAY
+MAX_DURATION_US: Final[Micros] = 1_000 * DAY
 """Longer than any run, and short enough that waits and delays up to three times as long can be drawn (2**48 us)."""
-LONGEST_TEXT: Final = 2_000
-LONGEST_NAME: Final = 64
+MAX_TEXT_LENGTH: Final = 2_000
+MAX_NAME_LENGTH: Final = 64
 
 _MAX_DIGITS: Final = 18
 _NUMBER: Final = re.compile(r"\d+(?:\.\d+)?", re.ASCII)
@@ -42,14 +46,14 @@ _QUANTITY: Final = re.compile(r"(\d+(?:\.\d+)?)\s*([A-Za-z\u00b5\u03bc]+)\s*", r
 _NAME: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]*", re.ASCII)
 
 
-def duration(text: str, max_us: Micros = LONGEST) -> Micros | InvalidValue:
+def parse_duration(text: str, max_us: Micros = MAX_DURATION_US) -> Micros | InvalidValue:
     """Parse a length of simulated time, such as `250 ms` or `2 min 30 s`, into microseconds from 0 to `max_us`."""
     if error := _check_missing_unit(text, "write '{n} s' or '{n} min'"):
         return error
     if error := explain_clock_time(text):
         return error
 
-    parse = partial(duration, max_us=max_us)
+    parse = partial(parse_duration, max_us=max_us)
     quantities = _split_quantities(text)
     if quantities is None:
         return _explain_malformed_duration(text, parse)
@@ -92,17 +96,17 @@ def _check_unit_order(text: str, quantities: list[Quantity], parse: Parser) -> I
     return suggest_spelling(error, join_quantities(largest_first), parse)
 
 
-def legal_term(text: str) -> Term | InvalidValue:
+def parse_legal_term(text: str) -> Term | InvalidValue:
     """Parse a legal period of calendar years, months and days, such as `5 years` or `1 year 6 months`."""
     if error := _check_missing_unit(text, "write '{n} years' or '{n} months'"):
         return error
     quantities = _split_quantities(text)
     if quantities is None:
-        if error := explain_number_format(text, legal_term, "E305"):
+        if error := explain_number_format(text, parse_legal_term, "E305"):
             return error
         return InvalidValue("E305", f"'{truncate(text)}' is not a term", "write it like '5 years' or '18 months'")
     if any(unit not in LEGAL_UNITS for _, unit in quantities):
-        return explain_unknown_unit(text, quantities, LEGAL_UNITS, legal_term)
+        return explain_unknown_unit(text, quantities, LEGAL_UNITS, parse_legal_term)
 
     counts: dict[str, int] = {}
     for number, unit in quantities:
@@ -119,7 +123,7 @@ def legal_term(text: str) -> Term | InvalidValue:
     return Term(**counts)
 
 
-def rate(text: str) -> Fraction | InvalidValue:
+def parse_rate(text: str) -> Fraction | InvalidValue:
     """Parse a rate, such as `20 / min` or `2 / s`, into events per second, from 0 to one per microsecond."""
     if missing_unit := _check_missing_unit(text, "write '{n} / min' or '{n} / s'"):
         return missing_unit
@@ -129,15 +133,15 @@ def rate(text: str) -> Fraction | InvalidValue:
     if match is None or len(match[1]) > _MAX_DIGITS:
         with_slash = re.sub(r" (?:per|an?|every|each) ", " / ", text)
         if with_slash != text:
-            return replace(error, meant=suggest_spelling(error, with_slash, rate).meant)
-        return explain_number_format(text, rate, "E311") or error
+            return replace(error, meant=suggest_spelling(error, with_slash, parse_rate).meant)
+        return explain_number_format(text, parse_rate, "E311") or error
 
     number, written_unit = match.groups()
     unit = UNIT_ALIASES.get(written_unit, written_unit)
     unit = unit.removesuffix("s") or "s"  # a plural becomes a singular, but `s` is the second
     if unit not in RATE_UNITS:
         if written_unit != written_unit.lower():
-            return suggest_spelling(error, text.lower(), rate)
+            return suggest_spelling(error, text.lower(), parse_rate)
         return replace(error, note=f"known units: {', '.join(RATE_UNITS)}")
 
     per_second = Fraction(number) / RATE_UNITS[unit]
@@ -147,15 +151,15 @@ def rate(text: str) -> Fraction | InvalidValue:
     return per_second
 
 
-def positive_rate(text: str) -> Fraction | InvalidValue:
+def parse_positive_rate(text: str) -> Fraction | InvalidValue:
     """Parse a rate that must be above 0."""
-    result = rate(text)
+    result = parse_rate(text)
     if result == 0:
         return InvalidValue("E302", "a rate is above 0", "leave the load out instead")
     return result
 
 
-def share(text: str) -> Fraction | InvalidValue:
+def parse_share(text: str) -> Fraction | InvalidValue:
     """Parse a percentage or a fraction, such as `75 %` or `2/3`, into a number from 0 to 1."""
     stripped = text.strip()
     error = InvalidValue("E310", f"'{truncate(text)}' is not a share", "write it like '75 %' or '2/3'")
@@ -174,20 +178,20 @@ def share(text: str) -> Fraction | InvalidValue:
     else:
         with_percent_sign = re.sub(r"(?i) ?(?:per ?cent|pct)$", " %", stripped)
         if with_percent_sign != stripped:
-            return suggest_spelling(error, with_percent_sign, share)
-        return explain_number_format(stripped, share, "E310") or error
+            return suggest_spelling(error, with_percent_sign, parse_share)
+        return explain_number_format(stripped, parse_share, "E310") or error
 
     if fraction > 1:
         return InvalidValue("E306", f"'{truncate(text)}' is more than the whole", "write at most '100 %'")
     return fraction
 
 
-def size(text: str, example: str = "'2 KB' or '1 MiB'") -> int | InvalidValue:
+def parse_size(text: str, example: str = "'2 KB' or '1 MiB'") -> int | InvalidValue:
     """Parse an amount of data, such as `2 KB` or `1 MiB`, into bytes. Errors show the `example`."""
     return _parse_data_amount(text, SIZE_UNITS, "E312", "a size", example)
 
 
-def speed(text: str) -> int | InvalidValue:
+def parse_bandwidth(text: str) -> int | InvalidValue:
     """Parse a bandwidth above 0, such as `10 Mbit/s`, into bits per second."""
     result = _parse_data_amount(text, SPEED_UNITS, "E312", "a bandwidth", "'10 Mbit/s'")
     if result == 0:
@@ -200,7 +204,7 @@ def _parse_data_amount(text: str, units: Mapping[str, int], code: str, noun: str
     if missing_unit := _check_missing_unit(text, f"write it like {example}"):
         return missing_unit
 
-    parse = size if "B" in units else speed
+    parse = parse_size if "B" in units else parse_bandwidth
     match = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([A-Za-z/]+)", text.strip(), re.ASCII)
     if match is None or len(match[1]) > _MAX_DIGITS:
         error = InvalidValue(code, f"'{truncate(text)}' is not {noun}", f"write it like {example}")
@@ -252,7 +256,7 @@ def parse_whole_number(text: str) -> int | InvalidValue:
     return int(digits)
 
 
-def degrees(text: str, max_degrees: int) -> int | InvalidValue:
+def parse_degrees(text: str, max_degrees: int) -> int | InvalidValue:
     """Parse a latitude or longitude within ±`max_degrees` into millionths of a degree. Further decimals are cut off."""
     if match := re.fullmatch(r"([-+]?)([0-9]{1,3})(?:\.([0-9]{1,20}))?", text):
         sign, whole_degrees, decimals = match.groups(default="")
@@ -264,7 +268,7 @@ def degrees(text: str, max_degrees: int) -> int | InvalidValue:
     return InvalidValue("E302", message, "write a decimal number, such as -4.05; south and west are negative")
 
 
-def calendar_date(text: str) -> date | InvalidValue:
+def parse_date(text: str) -> date | InvalidValue:
     """Parse a date of the legal calendar, such as `2026-01-31`."""
     stripped = text.strip()
     if re.fullmatch(r"\d{4}-\d{2}-\d{2}", stripped, re.ASCII):
@@ -280,11 +284,11 @@ def calendar_date(text: str) -> date | InvalidValue:
     return InvalidValue("E304", f"'{truncate(text)}' is not a date", note, meant=str(dates[0]) if dates else "")
 
 
-def day_or_term(text: str) -> date | Term | InvalidValue:
+def parse_date_or_term(text: str) -> date | Term | InvalidValue:
     """Parse how far the legal calendar moves: to a date such as `2027-03-01`, or by a term such as `18 months`."""
     bare_text = re.sub(r"^(?:to|until|by) ", "", text.strip())
     is_date = re.fullmatch(r"\d{4}-\d\d-\d\d", bare_text) or list_possible_dates(bare_text)
-    result = calendar_date(bare_text) if is_date else legal_term(bare_text)
+    result = parse_date(bare_text) if is_date else parse_legal_term(bare_text)
 
     has_preposition = bare_text != text.strip()
     if has_preposition and not isinstance(result, InvalidValue):
@@ -297,12 +301,12 @@ def hyphenate(text: str) -> str:
     return re.sub(r"[^A-Za-z0-9]+", "-", text).strip("-")
 
 
-def name(text: str) -> str | InvalidValue:
+def parse_name(text: str) -> str | InvalidValue:
     """Parse an identifier that other parts of the file can refer to: letters, digits and hyphens."""
     if not text:
         return InvalidValue("E308", "a name is missing here", "write letters, digits and hyphens")
-    if len(text) > LONGEST_NAME:
-        message = f"'{truncate(text)}' is longer than {LONGEST_NAME} characters"
+    if len(text) > MAX_NAME_LENGTH:
+        message = f"'{truncate(text)}' is longer than {MAX_NAME_LENGTH} characters"
         return InvalidValue("E308", message, "write a shorter name")
     if _NAME.fullmatch(text):
         return text
@@ -312,25 +316,25 @@ def name(text: str) -> str | InvalidValue:
     return InvalidValue("E308", f"'{truncate(text)}' is not a name", note, ("A name has letters, digits and hyphens.",))
 
 
-def free_text(text: str) -> str | InvalidValue:
-    """Parse prose, which must be neither empty nor longer than `LONGEST_TEXT`. Surrounding spaces are removed."""
+def parse_free_text(text: str) -> str | InvalidValue:
+    """Parse prose, which must be neither empty nor longer than `MAX_TEXT_LENGTH`. Surrounding spaces are removed."""
     stripped = text.strip()
     if not stripped:
         return InvalidValue("E313", "the text is empty", "write some words, or take the key away")
-    if len(stripped) > LONGEST_TEXT:
-        message = f"the text has {len(stripped):,} characters; {LONGEST_TEXT:,} are allowed"
-        return InvalidValue("E313", message, f"shorten it to {LONGEST_TEXT:,} characters")
+    if len(stripped) > MAX_TEXT_LENGTH:
+        message = f"the text has {len(stripped):,} characters; {MAX_TEXT_LENGTH:,} are allowed"
+        return InvalidValue("E313", message, f"shorten it to {MAX_TEXT_LENGTH:,} characters")
     return stripped
 
 
-def damaged(text: str) -> InvalidValue | None:
+def check_typography(text: str) -> InvalidValue | None:
     """Report the first typographic character, as a word processor inserts them, or return None. Not for free text."""
-    index = damage_in(text)
+    index = find_typographic_character(text)
     if index is None:
         return None
     character = text[index]
-    message = f"{name_of(character)} stands in '{truncate(text)}'"
-    return InvalidValue("E110", message, f"write {DAMAGE[character].instead}", start=index, length=1)
+    message = f"{describe_typographic_character(character)} stands in '{truncate(text)}'"
+    return InvalidValue("E110", message, f"write {TYPOGRAPHIC_CHARACTERS[character].instead}", start=index, length=1)
 
 
 def _split_quantities(text: str) -> list[Quantity] | None:

@@ -9,14 +9,14 @@ from msgspec import Struct
 
 from ipchain.structs import replaceable
 
-Data: TypeAlias = str | list["Data"] | dict[str, "Data"]
+YamlData: TypeAlias = str | list["YamlData"] | dict[str, "YamlData"]
 """The contents of a YAML file. Every scalar is a string, as in a scenario file."""
 
 _SAFE_WITHOUT_QUOTES: Final = re.compile(r"[A-Za-z0-9](?:[\w .()/%+-]*[\w.()/%+-])?", re.ASCII)
 
 
 @replaceable
-class Line(Struct, frozen=True):
+class YamlLine(Struct, frozen=True):
     """One line of YAML. Its comment is `remark`, or the origin of its value, which is looked up by the key's `path`."""
 
     text: str
@@ -24,7 +24,7 @@ class Line(Struct, frozen=True):
     remark: str = ""
 
 
-def quoted(text: str, *, in_flow: bool = False) -> str:
+def quote_if_needed(text: str, *, in_flow: bool = False) -> str:
     """Format a string as a YAML scalar, in double quotes unless it is safe without. `in_flow` means inside brackets."""
     needs_quotes = not _SAFE_WITHOUT_QUOTES.fullmatch(text) or (in_flow and ("(" in text or ")" in text))
     return json.dumps(text, ensure_ascii=False) if needs_quotes else text
@@ -32,62 +32,64 @@ def quoted(text: str, *, in_flow: bool = False) -> str:
 
 def format_inline_list(items: Sequence[str | int]) -> str:
     """Format a list on one line, as `[a, b]`."""
-    scalars = (str(item) if isinstance(item, int) else quoted(item, in_flow=True) for item in items)
+    scalars = (str(item) if isinstance(item, int) else quote_if_needed(item, in_flow=True) for item in items)
     return f"[{', '.join(scalars)}]"
 
 
-def in_braces(values: Mapping[str, str]) -> str:
+def format_inline_mapping(values: Mapping[str, str]) -> str:
     """Format a mapping on one line, as `{a: 1, b: 2}`. The values must be YAML already."""
     entries = ", ".join(f"{key}: {value}" for key, value in values.items())
     return f"{{{entries}}}"
 
 
-def one_line(data: Data) -> str:
+def format_inline_yaml(data: YamlData) -> str:
     """Format nested data on one line, in YAML's flow style. Strings are quoted where they need it."""
     if isinstance(data, dict):
-        entries = ", ".join(f"{one_line(key)}: {one_line(value)}" for key, value in data.items())
+        entries = ", ".join(f"{format_inline_yaml(key)}: {format_inline_yaml(value)}" for key, value in data.items())
         return f"{{{entries}}}"
     if isinstance(data, list):
-        return f"[{', '.join(map(one_line, data))}]"
+        return f"[{', '.join(map(format_inline_yaml, data))}]"
     # Escape the characters that YAML takes for line breaks.
-    return re.sub("[\x85\u2028\u2029]", lambda match: json.dumps(match[0])[1:-1], quoted(data, in_flow=True))
+    return re.sub("[\x85\u2028\u2029]", lambda match: json.dumps(match[0])[1:-1], quote_if_needed(data, in_flow=True))
 
 
-def yaml_text(keys: Mapping[str, Data], depth: int = 2) -> str:
+def format_yaml_document(keys: Mapping[str, YamlData], depth: int = 2) -> str:
     """Format a whole file. Entries down to `depth` get a line each, so that an error quotes only the faulty entry."""
-    return "".join(f"{line}\n" for key, value in keys.items() for line in _format_block(one_line(key), value, depth))
+    return "".join(
+        f"{line}\n" for key, value in keys.items() for line in _format_block(format_inline_yaml(key), value, depth)
+    )
 
 
-def _format_block(key: str, value: Data, depth: int) -> Iterator[str]:
+def _format_block(key: str, value: YamlData, depth: int) -> Iterator[str]:
     if depth > 1 and isinstance(value, dict) and value:
         yield f"{key}:"
         for child_key, child_value in value.items():
-            for line in _format_block(one_line(child_key), child_value, depth - 1):
+            for line in _format_block(format_inline_yaml(child_key), child_value, depth - 1):
                 yield f"  {line}"
     elif depth > 1 and isinstance(value, list) and any(isinstance(element, dict) for element in value):
         yield f"{key}:"
         for element in value:
-            yield f"  - {one_line(element)}"
+            yield f"  - {format_inline_yaml(element)}"
     else:
-        yield f"{key}: {one_line(value)}"
+        yield f"{key}: {format_inline_yaml(value)}"
 
 
-def yes_no(*, value: bool) -> str:
+def format_yes_no(*, value: bool) -> str:
     """Format a boolean as `yes` or `no`."""
     return "yes" if value else "no"
 
 
-def entry_lines(texts: Mapping[str, str], line: int, **remarks: str) -> Iterator[Line]:
+def format_entry_lines(texts: Mapping[str, str], line: int, **remarks: str) -> Iterator[YamlLine]:
     """Format one entry of a top-level list, a key per line. `line` is its line in the original file, or 0."""
     for key, text in texts.items():
         remark = remarks.get(key, "")
         if key == "id":
             origin = f"line {line}" if line else ""
-            yield Line(f"  - id: {text}", remark=": ".join(filter(None, (origin, remark))))
+            yield YamlLine(f"  - id: {text}", remark=": ".join(filter(None, (origin, remark))))
         else:
-            yield Line(f"    {key}: {text}", remark=remark)
+            yield YamlLine(f"    {key}: {text}", remark=remark)
 
 
-def degrees_text(microdegrees: int) -> str:
+def format_degrees(microdegrees: int) -> str:
     """Format millionths of a degree as decimal degrees, without trailing zeros."""
     return f"{microdegrees / 1_000_000:.6f}".rstrip("0").rstrip(".")

@@ -34,7 +34,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.mempool import Mempool
 from ipchain.random_streams import RandomStream
-from ipchain.search.exploration.state_digest import START_US, state_digest
+from ipchain.search.exploration.state_digest import START_US, compute_state_digest
 from ipchain.trace import CopyConfirmed, Event, LeaderChosen, VoteCast
 
 
@@ -66,7 +66,7 @@ class Decisions:
 
 
 @dataclass(frozen=True, slots=True)
-class Consortium:
+class ExploredConsortium:
     """What all offices of one exploration have in common. `seat_in` builds an office's consensus core."""
 
     offices: tuple[OfficeId, ...]
@@ -77,7 +77,7 @@ class Consortium:
 class BareOffice:
     """One office. `said` holds the messages that the last input caused, with their receivers, and `seen` its events."""
 
-    def __init__(self, consortium: Consortium, me: OfficeId) -> None:
+    def __init__(self, consortium: ExploredConsortium, me: OfficeId) -> None:
         self._consortium = consortium
         self._me = me
         self.now: Micros = START_US
@@ -106,7 +106,7 @@ class BareOffice:
         timers = [(name, due - self.now) for name, due in sorted(self.timers.items())]
         # These are immutable and hold no time, so the digest need not traverse them.
         history = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led), self.owed))
-        return state_digest(self.now, self._core, self._mempool, timers, history, len(self._submitted_entries))
+        return compute_state_digest(self.now, self._core, self._mempool, timers, history, len(self._submitted_entries))
 
     # ---- inputs ----------------------------------------------------------------------------------
 

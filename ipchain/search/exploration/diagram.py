@@ -7,18 +7,18 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from ipchain.consensus.core import Message
-from ipchain.diagram.fields import Writer
+from ipchain.diagram.fields import MessageFormatter
 from ipchain.diagram.model import Diagram, diagram_sentence
-from ipchain.diagram.recording import Recording, body_of
-from ipchain.diagram.rows import diagram_of
-from ipchain.diagram.selection import whole_story
+from ipchain.diagram.recording import Recording, unwrap_message
+from ipchain.diagram.rows import build_diagram
+from ipchain.diagram.selection import select_all_steps
 from ipchain.names import OfficeId
-from ipchain.search.exploration.global_state import LOST, MENDED, SPLIT, NextSteps, Step
-from ipchain.search.exploration.transitions import CRASH, FILE, READ, RING, START
+from ipchain.search.exploration.global_state import HEALED, LOST, SPLIT, NextSteps, Step
+from ipchain.search.exploration.transitions import CRASH, FILE, READ, START, TIMEOUT
 from ipchain.trace import LeaderChosen, OfficeStarted, OfficeStopped, VoteCast
 
 
-def story_diagram(
+def build_story_diagram(
     next_steps: NextSteps, offices: Sequence[OfficeId], story: Iterable[Step], broken: str = ""
 ) -> Diagram:
     """Build the diagram of all steps of a story. `broken` is the violation in its last step, if there is one."""
@@ -34,7 +34,7 @@ def story_diagram(
             sender = offices[transitions.messages[step.letter].sender]
             receiver = offices[step.office]
             if step.given == LOST or not transitions.office_states[state.office_states[step.office]].is_up:
-                recording.loses(sender, receiver, sent_messages[step.letter])
+                recording.record_loss(sender, receiver, sent_messages[step.letter])
             else:
                 recording.reads(now, sender, receiver, sent_messages[step.letter])
         else:
@@ -56,7 +56,9 @@ def story_diagram(
 
             ledger = transitions.office_states[transition.office_state].ledger
             for height, batch in enumerate(ledger[old_height:], old_height + 1):
-                sentence = diagram_sentence("commits", office=office, height=height, batch=Writer(()).digest(batch))
+                sentence = diagram_sentence(
+                    "commits", office=office, height=height, batch=MessageFormatter(()).digest(batch)
+                )
                 recording.observe(now, sentence, office)
             if broken and transition.broken:
                 recording.observe(now, diagram_sentence("halts", office=office, why=transition.broken), office)
@@ -74,9 +76,9 @@ def story_diagram(
 
     if not recording.entries:
         recording.observe(0, diagram_sentence("all-start"))
-    return diagram_of(
+    return build_diagram(
         recording,
-        whole_story(recording.entries, is_broken=bool(broken)),
+        select_all_steps(recording.entries, is_broken=bool(broken)),
         offices,
         "",
         diagram_sentence("title-story"),
@@ -84,14 +86,14 @@ def story_diagram(
     )
 
 
-def diagram(next_steps: NextSteps, offices: Sequence[OfficeId], story: Iterable[Step]) -> Iterator[str]:
+def format_story_diagram(next_steps: NextSteps, offices: Sequence[OfficeId], story: Iterable[Step]) -> Iterator[str]:
     """Format the lanes and rows of a story's diagram as lines of text."""
-    return (line for line, _ in story_diagram(next_steps, offices, story).table())
+    return (line for line, _ in build_story_diagram(next_steps, offices, story).table())
 
 
-def in_brief(message: Message) -> str:
+def format_message(message: Message) -> str:
     """Format the type of a message with its fields, as a diagram shows it."""
-    return Writer(()).message(body_of(message))
+    return MessageFormatter(()).message(unwrap_message(message))
 
 
 def _record_input(recording: Recording, offices: Sequence[OfficeId], now: int, step: Step) -> None:
@@ -100,14 +102,14 @@ def _record_input(recording: Recording, offices: Sequence[OfficeId], now: int, s
         group = tuple(office for index, office in enumerate(offices) if step.letter >> index & 1)
         recording.observe(now, diagram_sentence("cut-off", offices=group))
         return
-    if step.given == MENDED:
+    if step.given == HEALED:
         recording.observe(now, diagram_sentence("mended"))
         return
     office = offices[step.office]
     recording.begins(now, office)
     if step.given == CRASH:
         recording.observe(now, OfficeStopped(office, 0))
-    elif step.given == RING:
+    elif step.given == TIMEOUT:
         recording.observe(now, diagram_sentence("timer", office=office), office)
     elif step.given <= READ:
         recording.observe(now, diagram_sentence("asked", office=office, blocks=READ - step.given), office)

@@ -15,14 +15,20 @@ from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import OfficeId
 from ipchain.plugins.plugin import Plugin
-from ipchain.search.exploration.bare_office import Consortium
+from ipchain.search.exploration.bare_office import ExploredConsortium
 from ipchain.search.exploration.global_state import Allowed, NextSteps
-from ipchain.search.exploration.search import Found, Progress, Search, one_leader, one_ledger
+from ipchain.search.exploration.search import (
+    Progress,
+    Search,
+    SearchResult,
+    check_ledgers_agree,
+    check_one_leader_per_round,
+)
 from ipchain.search.exploration.transitions import Transitions
 
-MOST_OFFICES: Final = 7
+MAX_EXPLORED_OFFICES: Final = 7
 
-RULES: Final = (one_ledger, one_leader)
+SAFETY_RULES: Final = (check_ledgers_agree, check_one_leader_per_round)
 
 _ONE_LEADER_AT_A_TIME: Final = frozenset(("raft", "pbft", "hotstuff", "hub"))
 """Models in which a round has one elected leader. The others take turns in a fixed order."""
@@ -38,7 +44,9 @@ class Exploration:
     next_steps: NextSteps
     search: Search
 
-    def run(self, surprises: int, worlds: int, watch: Callable[[Progress], bool] = lambda _progress: True) -> Found:
+    def run(
+        self, surprises: int, worlds: int, watch: Callable[[Progress], bool] = lambda _progress: True
+    ) -> SearchResult:
         """Visit all global states within this number of surprises, but no more than `worlds` states."""
         return self.search.run(surprises, worlds, watch)
 
@@ -48,7 +56,7 @@ class Exploration:
         return any(office_state.ledger for office_state in self.next_steps.transitions.office_states)
 
 
-def exploration(
+def build_exploration(
     model: str, offices: int | None = None, allowed: Allowed | None = None, plugin: Plugin | None = None
 ) -> Exploration:
     """Set up the offices AA, AB, ... under a model or its `plugin`. The default is the model's minimum, or at least 3.
@@ -62,8 +70,10 @@ def exploration(
 
     family = (plugin.description.variant_of or plugin.name) if plugin else model
     description = MODELS[family]
-    if offices is not None and not description.smallest <= offices <= MOST_OFFICES:
-        raise UsageError(f"{model} is explored with {description.smallest} to {MOST_OFFICES} offices, not {offices}")
+    if offices is not None and not description.smallest <= offices <= MAX_EXPLORED_OFFICES:
+        raise UsageError(
+            f"{model} is explored with {description.smallest} to {MAX_EXPLORED_OFFICES} offices, not {offices}"
+        )
     if allowed is not None and allowed.reads and not description.confirms:
         models_with_reads = ", ".join(name for name, candidate in MODELS.items() if candidate.confirms)
         raise UsageError(f"{model} has no linearizable reads; these models have them: {models_with_reads}")
@@ -73,12 +83,12 @@ def exploration(
     signatures = IdealSignatures("exploration")
     # A protocol that is not built in may tick once in each block interval.
     settings = description.settings(block_interval_us=0) if family in MODELS else description.settings()
-    consortium = Consortium(codes, core_factory(settings, plugin), signatures)
+    consortium = ExploredConsortium(codes, core_factory(settings, plugin), signatures)
 
     limits = allowed or Allowed()
     entries = tuple(_build_entry(codes[0], number, signatures) for number in range(1, limits.entries + 1))
     next_steps = NextSteps(Transitions(consortium, entries), office_count, limits)
-    rules = RULES if family in _ONE_LEADER_AT_A_TIME else (one_ledger,)
+    rules = SAFETY_RULES if family in _ONE_LEADER_AT_A_TIME else (check_ledgers_agree,)
     return Exploration(model, codes, next_steps, Search(next_steps, rules))
 
 

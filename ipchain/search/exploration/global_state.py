@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from ipchain.search.exploration.transitions import CRASH, FILE, READ, RING, START, Transition, Transitions
+from ipchain.search.exploration.transitions import CRASH, FILE, READ, START, TIMEOUT, Transition, Transitions
 
 LOST: Final = -1000
 """A message is lost."""
@@ -19,7 +19,7 @@ LOST: Final = -1000
 SPLIT: Final = -2000
 """A partition begins, and messages across it wait. `Step.letter` has a bit for each office on one side."""
 
-MENDED: Final = -2001
+HEALED: Final = -2001
 """The partition heals."""
 
 
@@ -88,7 +88,7 @@ class NextSteps:
         """The initial state: all offices are down."""
         return self._first
 
-    def usual(self, state: GlobalState) -> Step | None:
+    def find_default_step(self, state: GlobalState) -> Step | None:
         """Return the default step, or None in a final state."""
         for message_id in state.messages:
             if self._is_deliverable(state, message_id):
@@ -110,8 +110,8 @@ class NextSteps:
             timers = self._choose_timer_of_larger_side(state, timers)
         if timers and state.rings:
             _, office = min(timers)
-            return Step(office, RING)
-        return Step(-1, MENDED) if state.split else None
+            return Step(office, TIMEOUT)
+        return Step(-1, HEALED) if state.split else None
 
     def possible(self, state: GlobalState) -> Iterator[Step]:
         """Yield all possible steps, the default one included."""
@@ -129,14 +129,14 @@ class NextSteps:
                 yield Step(office, START)
                 continue
             if state.rings and office_state.timer_in_us is not None:
-                yield Step(office, RING)
+                yield Step(office, TIMEOUT)
             if state.crashes:
                 yield Step(office, CRASH)
             if state.reads:
                 yield Step(office, READ - self._find_max_height(state))
 
         if state.split:
-            yield Step(-1, MENDED)
+            yield Step(-1, HEALED)
         elif state.splits:
             for group in range(1, 1 << (self._office_count - 1)):
                 yield Step(-1, SPLIT, group)
@@ -146,7 +146,7 @@ class NextSteps:
         office, input_code, message_id = step
         if input_code == SPLIT:  # it carries the bits of one side in place of a message
             return state._replace(split=message_id, splits=state.splits - 1), None
-        if input_code == MENDED:
+        if input_code == HEALED:
             return state._replace(split=0), None
 
         office_states, messages, split, filed, crashes, losses, splits, rings, reads = state
@@ -163,7 +163,7 @@ class NextSteps:
 
         if input_code == CRASH:
             crashes -= 1
-        elif input_code == RING:
+        elif input_code == TIMEOUT:
             rings -= 1
         elif input_code <= READ:
             reads -= 1

@@ -17,11 +17,11 @@ from ipchain.search.exploration.transitions import Transition, Transitions
 # The safety rules run only after a decision or a new leader. `bare_office` detects conflicting votes.
 
 
-Rule = Callable[[Transitions, tuple[int, ...], int], str]
+SafetyRule = Callable[[Transitions, tuple[int, ...], int], str]
 """Takes the states of all offices and the one that changed. Returns the violation, rule name first, if any."""
 
 
-def one_ledger(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
+def check_ledgers_agree(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
     """Check that of any two ledgers, one is a prefix of the other. Return the violation, or an empty string."""
     ledger = transitions.office_states[office_states[changed]].ledger
     for peer, state_number in enumerate(office_states):
@@ -31,7 +31,7 @@ def one_ledger(transitions: Transitions, office_states: tuple[int, ...], changed
     return ""
 
 
-def one_leader(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
+def check_one_leader_per_round(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
     """Check that no round has ever had two leaders. Return the violation, or an empty string."""
     led_rounds = transitions.office_states[office_states[changed]].led
     for peer, state_number in enumerate(office_states):
@@ -52,7 +52,7 @@ class Progress:
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class SearchResult:
     """The result of a search. `story` leads to the first violation, `broken`; both are empty if there is none.
 
     `whole` is True when all states within the allowed surprises were visited.
@@ -75,7 +75,7 @@ class NoLongerApplies(Exception):
 class Search:
     """One search. `watch` gets its progress, and ends it by returning False."""
 
-    def __init__(self, next_steps: NextSteps, rules: Sequence[Rule]) -> None:
+    def __init__(self, next_steps: NextSteps, rules: Sequence[SafetyRule]) -> None:
         self._next_steps = next_steps
         self._rules = rules
         self._seen: dict[GlobalState, int] = {}
@@ -84,7 +84,7 @@ class Search:
         self._depths: list[int] = []
         self._max_depth = 0
 
-    def run(self, surprises: int, worlds: int, watch: Callable[[Progress], bool]) -> Found:
+    def run(self, surprises: int, worlds: int, watch: Callable[[Progress], bool]) -> SearchResult:
         """Visit all states within this number of surprises, but no more than `worlds` states."""
         frontier: list[GlobalState] = []
         violation = self._follow_defaults(self._next_steps.first, -1, None, frontier)
@@ -137,7 +137,7 @@ class Search:
         """Follow every step from this state except the default one. Return the first violation, if any."""
         next_steps = self._next_steps
         parent = self._seen[state]
-        default_step = next_steps.usual(state)
+        default_step = next_steps.find_default_step(state)
         for step in next_steps.possible(state):
             if step == default_step:
                 continue
@@ -157,7 +157,7 @@ class Search:
         while state not in self._seen:
             parent = self._add_state(state, parent, step)
             frontier.append(state)
-            step = self._next_steps.usual(state)
+            step = self._next_steps.find_default_step(state)
             if step is None:
                 return ""
             state, transition = self._next_steps.after(state, step)
@@ -189,12 +189,12 @@ class Search:
 
     # ---- the result ------------------------------------------------------------------------------
 
-    def _build_result(self, surprises: int, violation: str = "", *, whole: bool = False) -> Found:
+    def _build_result(self, surprises: int, violation: str = "", *, whole: bool = False) -> SearchResult:
         progress = Progress(len(self._seen), surprises, self._max_depth)
         if not violation:
-            return Found(progress, whole)
+            return SearchResult(progress, whole)
         story = self.shortened(tuple(self._trace_back())[::-1], violation)
-        return Found(progress, whole, self.replay(story), story)
+        return SearchResult(progress, whole, self.replay(story), story)
 
     def _trace_back(self) -> Iterator[Step]:
         """Yield the steps that led to the newest state, last step first."""

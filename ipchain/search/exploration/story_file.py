@@ -14,11 +14,11 @@ import msgspec
 from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Plugin
-from ipchain.search.exploration.explore import Exploration, exploration
+from ipchain.search.exploration.explore import Exploration, build_exploration
 from ipchain.search.exploration.global_state import LOST, SPLIT, Allowed, Step
 from ipchain.search.exploration.search import NoLongerApplies
 from ipchain.search.exploration.transitions import MessageInFlight
-from ipchain.text_files import text_in
+from ipchain.text_files import decode_text
 
 
 class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -44,14 +44,14 @@ ARRIVES: Final = 0
 """Saved in place of a message's number, which differs from search to search."""
 
 
-def save(path: Path, explored: Exploration, allowed: Allowed, breaks: str, story: tuple[Step, ...]) -> None:
+def save_story(path: Path, explored: Exploration, allowed: Allowed, breaks: str, story: tuple[Step, ...]) -> None:
     """Write a story that was found in this exploration."""
     steps = tuple(_to_saved_step(explored, step) for step in story)
     saved = SavedStory(explored.model, len(explored.offices), allowed, breaks, steps)
     path.write_bytes(msgspec.json.format(msgspec.json.encode(saved), indent=1) + b"\n")
 
 
-def replay(
+def replay_story(
     path: Path, plugin_of: Callable[[str], Plugin | None] = lambda _model: None
 ) -> tuple[Exploration, tuple[Step, ...], str]:
     """Replay a saved story, and return it with its violation, which is empty if there is none.
@@ -59,8 +59,8 @@ def replay(
     Raises UsageError for a file that is not a saved story, and NoLongerApplies if a step is no longer possible.
     """
     try:
-        saved = msgspec.json.decode(text_in(path.read_bytes()), type=SavedStory)
-        explored = exploration(saved.model, saved.offices, saved.allowed, plugin_of(saved.model))
+        saved = msgspec.json.decode(decode_text(path.read_bytes()), type=SavedStory)
+        explored = build_exploration(saved.model, saved.offices, saved.allowed, plugin_of(saved.model))
     except (msgspec.DecodeError, KeyError, UnicodeDecodeError) as error:
         raise UsageError(f"{path} is no story that 'ipchain explore --save' wrote: {error}") from error
     if not saved.steps:

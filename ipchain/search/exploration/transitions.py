@@ -15,12 +15,12 @@ from ipchain.errors import InvariantViolation
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.plugins.mistakes import PluginError
-from ipchain.search.exploration.bare_office import BareOffice, Consortium
+from ipchain.search.exploration.bare_office import BareOffice, ExploredConsortium
 from ipchain.trace import Event
 
 START: Final = -1
 CRASH: Final = -2
-RING: Final = -3
+TIMEOUT: Final = -3
 FILE: Final = -4
 """Input codes. A number >= 0 delivers that message. Submitting the first entry is FILE, the next FILE - 1."""
 
@@ -69,7 +69,7 @@ class Transition:
 class Transitions:
     """The cache. States, messages and transitions are numbered in the order of discovery."""
 
-    def __init__(self, consortium: Consortium, entries: tuple[SignedTransaction, ...]) -> None:
+    def __init__(self, consortium: ExploredConsortium, entries: tuple[SignedTransaction, ...]) -> None:
         self._consortium = consortium
         self._entries = entries
         self.office_states: list[OfficeState] = []
@@ -170,7 +170,7 @@ class Transitions:
             office.start()
         elif input_code == CRASH:
             office.crash()
-        elif input_code == RING:
+        elif input_code == TIMEOUT:
             office.fire_timer()
         elif input_code <= READ:
             office.read(READ - input_code)

@@ -14,9 +14,9 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights.calendar import LONGEST_TERM, add_term
 from ipchain.rights.clauses import EDITION_2026
-from ipchain.rights.law import office_law
+from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_profile import Kind, Term, TermStart
-from ipchain.rights.periods import to_claim_priority
+from ipchain.rights.periods import find_priority_period
 from ipchain.scenario.data.offices import Party
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import (
@@ -51,7 +51,7 @@ _MAX_DAYS_IN_FILE: Final = 10_000
 """The longest term in days that a scenario file can state."""
 
 
-def with_acts(scenario: Scenario, rng: RandomStream, home: OfficeId) -> Scenario:
+def add_random_acts(scenario: Scenario, rng: RandomStream, home: OfficeId) -> Scenario:
     """Add a right at `home`, and about twenty acts on it."""
     history = _History(scenario, rng, home)
     start = history.today
@@ -68,7 +68,7 @@ class _History:
         self._rng = rng
         self._home = home
         self._abroad = rng.choose([office.code for office in scenario.offices if office.code != home])
-        self._office_law = office_law(next(office.legal for office in scenario.offices if office.code == home))
+        self._office_law = build_office_law(next(office.legal for office in scenario.offices if office.code == home))
         kinds = self._office_law.kinds
         self._law = kinds[rng.choose([Kind.TRADE_MARK, *(kind for kind in Kind if kind in kinds)])]
         self._goods = _GOODS if self._law.kind is Kind.TRADE_MARK else ()
@@ -88,7 +88,7 @@ class _History:
         if law.cycle.opened.value == "examination" and rng.happens(3, 4):
             self._add_step("decide", Decide(RIGHT, self._home, upheld=False))
 
-        priority_period = to_claim_priority(law.kind, self.today, law.kind, self._office_law)
+        priority_period = find_priority_period(law.kind, self.today, law.kind, self._office_law)
         if priority_period and priority_period.last_day:
             self._period_ends.append((priority_period.last_day + _DAY, "priority"))
         if law.window is not None:

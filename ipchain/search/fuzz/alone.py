@@ -9,22 +9,22 @@ from ipchain.encoding import encode
 from ipchain.identity.confidential import IdealCiphers
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.names import Height, OfficeId
-from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, sealed
+from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, seal_confidential_request
 from ipchain.office.state import Request, encode_request
 from ipchain.rights.calendar import add_term
-from ipchain.rights.law import laws_of
+from ipchain.rights.law import build_office_laws
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.steps import WORDS, Certify, Jump, Step, request_of
+from ipchain.scenario.sections.steps import STEP_VERBS, Certify, Jump, Step, build_step_request
 
 
-class RegistersAlone:
+class StandaloneRegisters:
     """The registers of a scenario, and its calendar. The offices in `answering` answer each designation at once."""
 
     def __init__(self, scenario: Scenario, answering: Sequence[OfficeId]) -> None:
         profiles = {office.code: office.legal for office in scenario.offices}
-        self.laws = laws_of(profiles)
+        self.laws = build_office_laws(profiles)
         self.registers = Registers(profiles, {}, self.laws, scenario.courts)
         self.today = scenario.calendar
         self.executed: list[tuple[SignedTransaction, Receipt]] = []
@@ -35,17 +35,17 @@ class RegistersAlone:
         act = step.act
         if isinstance(act, Jump):
             self.today = act.to or add_term(self.today, act.by)
-        elif WORDS[step.verb].action is not None or (isinstance(act, Certify) and act.goods):
-            request = request_of(step, act)
+        elif STEP_VERBS[step.verb].action is not None or (isinstance(act, Certify) and act.goods):
+            request = build_step_request(step, act)
             if isinstance(request, DepositRequest):
-                request = sealed(request, step.id, IdealCiphers(0, ()).cipher(step.office))
+                request = seal_confidential_request(request, step.id, IdealCiphers(0, ()).cipher(step.office))
             self._execute(step.office, step.id, request)
 
         if step.verb not in {"extend", "assign", "decide"}:
             return
         for office in self._answering:
             for right in self.registers.awaiting(office):
-                self._execute(office, "", self.registers.answer_by_law(office, right))
+                self._execute(office, "", self.registers.build_required_answer(office, right))
 
     def _execute(self, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
         number = len(self.executed) + 1

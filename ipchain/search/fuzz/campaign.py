@@ -15,40 +15,40 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import SECOND, Micros
-from ipchain.scenario.completing.guarantees import is_within_fault_bound, links_promise, refounds
-from ipchain.scenario.loader import cell_of, load, text_of
+from ipchain.scenario.completing.guarantees import are_links_within_fault_bound, has_refounding, is_within_fault_bound
+from ipchain.scenario.loader import load, load_cell, to_scenario_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario.plugins.reference import names_plugin, scenario_under
-from ipchain.scenario.sections.comparison import CellCoordinates
-from ipchain.scenario.sections.expectations import is_needed
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.plugins.reference import load_protocol_scenario, names_plugin
+from ipchain.scenario.sections.cells import CellCoordinates
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.scenario_driver.gc_pause import gc_afterwards
 from ipchain.search.fuzz.coverage import (
     PROBES,
     SINCE_DRAW_4,
     Pair,
-    never_refused,
-    pairs_reached,
-    situations_reached,
+    collect_state_event_pairs,
+    list_situations_reached,
+    list_unused_refusals,
 )
-from ipchain.search.fuzz.guidance import Lineage, varied
-from ipchain.search.fuzz.law import LAW, events_of, second_reading
-from ipchain.search.fuzz.ledgers import LEDGERS, drawn_ledgers, has_known_hole
-from ipchain.search.fuzz.overlay import DRAWN, with_random_faults
+from ipchain.search.fuzz.guidance import Lineage, draw_variant
+from ipchain.search.fuzz.law import LAW_TARGET, build_law_checkers, execute_story
+from ipchain.search.fuzz.ledgers import LEDGERS_TARGET, draw_multi_ledger_schedule, shows_known_hash_lock_flaw
+from ipchain.search.fuzz.overlay import DRAWN_FAULT_PREFIX, with_random_faults
 from ipchain.search.fuzz.schedule import (
-    NEWEST,
+    LATEST_DRAW,
     Draw,
-    drawn,
-    drawn_story,
+    draw_schedule,
+    draw_story_schedule,
+    get_law_of_draw,
     is_at_least,
-    law_of,
-    sometimes_with_history,
-    sometimes_with_leader_changes,
-    sometimes_with_non_validators,
+    maybe_draw_history_schedule,
+    maybe_draw_leader_change_schedule,
+    maybe_draw_non_validator_schedule,
 )
-from ipchain.search.fuzz.settings import sometimes_with_settings
+from ipchain.search.fuzz.settings import maybe_draw_settings_schedule
 from ipchain.search.fuzz.tuning import ModelName
-from ipchain.search.shrinking.reproduction import kind_of
+from ipchain.search.shrinking.reproduction import classify_failure
 from ipchain.trace import EntryExecuted, LedgerShown
 from ipchain.version import VERSION
 
@@ -97,11 +97,11 @@ class Played:
 
 def is_model(target: str) -> bool:
     """Return whether the target is a protocol (built in or a plugin), `ledgers` or `law`, rather than a scenario."""
-    return target in {*MODELS, LEDGERS, LAW} or names_plugin(target)
+    return target in {*MODELS, LEDGERS_TARGET, LAW_TARGET} or names_plugin(target)
 
 
 def schedule_of(
-    target: str, seed: int, cells: Sequence[CellCoordinates] = (), *, liars: bool = False, draw: Draw = NEWEST
+    target: str, seed: int, cells: Sequence[CellCoordinates] = (), *, liars: bool = False, draw: Draw = LATEST_DRAW
 ) -> Scenario:
     """Draw the schedule of a seed for a model, a plugin, `ledgers` or `law`, or add random faults to a scenario.
 
@@ -110,12 +110,12 @@ def schedule_of(
     """
     if target in MODELS:
         return _draw_for_model(target, seed, liars=liars, draw=draw)
-    if target == LEDGERS:
-        return drawn_ledgers(seed, law_of(draw))
-    if target == LAW:
-        return drawn_story(seed, draw)
+    if target == LEDGERS_TARGET:
+        return draw_multi_ledger_schedule(seed, get_law_of_draw(draw))
+    if target == LAW_TARGET:
+        return draw_story_schedule(seed, draw)
     if names_plugin(target):
-        plugin_scenario = scenario_under(target)
+        plugin_scenario = load_protocol_scenario(target)
         schedule = _draw_for_model(plugin_scenario.consensus.model, seed, liars=liars, draw=draw)
         return replace(
             schedule,
@@ -128,7 +128,7 @@ def schedule_of(
     scenario = load(target)
     if scenario.compare is not None:
         choices = cells or [cell.choice for cell in scenario.compare.cells]
-        scenario = cell_of(text_of(scenario), choices[seed % len(choices)])
+        scenario = load_cell(to_scenario_text(scenario), choices[seed % len(choices)])
     return with_random_faults(scenario, seed)
 
 
@@ -140,23 +140,30 @@ def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenari
     model = cast("ModelName", name)
     schedule = None
     if is_at_least(draw, 3) and not liars and name in get_args(ModelName):
-        schedule = sometimes_with_settings(model, seed, law_of(draw))
+        schedule = maybe_draw_settings_schedule(model, seed, get_law_of_draw(draw))
     if not schedule and is_at_least(draw, 3):
-        schedule = sometimes_with_history(model, seed, liars=liars, draw=draw)
+        schedule = maybe_draw_history_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and is_at_least(draw, 5):
-        schedule = sometimes_with_non_validators(model, seed, liars=liars, draw=draw)
+        schedule = maybe_draw_non_validator_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and is_at_least(draw, 6) and not liars:
-        schedule = sometimes_with_leader_changes(model, seed, draw)
-    return schedule or drawn(model, seed, liars=liars, draw=draw)
+        schedule = maybe_draw_leader_change_schedule(model, seed, draw)
+    return schedule or draw_schedule(model, seed, liars=liars, draw=draw)
 
 
 def variant_of(
-    target: str, lineage: Lineage, cells: Sequence[CellCoordinates] = (), *, liars: bool = False, draw: Draw = NEWEST
+    target: str,
+    lineage: Lineage,
+    cells: Sequence[CellCoordinates] = (),
+    *,
+    liars: bool = False,
+    draw: Draw = LATEST_DRAW,
 ) -> Scenario:
     """Draw the schedule of the lineage's first seed, and mutate it with each further seed."""
     schedule = schedule_of(target, lineage[0], cells, liars=liars, draw=draw)
     for seed in lineage[1:]:
-        schedule = varied(schedule, seed, "" if is_model(target) and target != LEDGERS else DRAWN)
+        schedule = draw_variant(
+            schedule, seed, "" if is_model(target) and target != LEDGERS_TARGET else DRAWN_FAULT_PREFIX
+        )
     return schedule
 
 
@@ -166,8 +173,8 @@ def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
     result = run_through(scenario, signatures=signatures)
 
     failed = [verdict for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
-    counted = [verdict for verdict in failed if is_needed(verdict.severity)]
-    if has_known_hole(result):
+    counted = [verdict for verdict in failed if decides_verdict(verdict.severity)]
+    if shows_known_hash_lock_flaw(result):
         counted = [verdict for verdict in counted if verdict.id not in _NEED_ONE_TITLE]
     uncounted = [verdict for verdict in failed if verdict not in counted]
 
@@ -178,10 +185,14 @@ def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
         messages=sum(result.trace.counts.values()),
         lasted_us=result.ended_at_us,
         tested=tuple(verdict.id for verdict in result.verdicts if verdict.finding is not Finding.NOT_TESTED),
-        reached=situations_reached(LEDGERS if result.parts else scenario.consensus.model, chain.from_iterable(traces)),
-        breaches=tuple(Breach(verdict.id, str(verdict.observed), kind_of(verdict.observed)) for verdict in counted),
+        reached=list_situations_reached(
+            LEDGERS_TARGET if result.parts else scenario.consensus.model, chain.from_iterable(traces)
+        ),
+        breaches=tuple(
+            Breach(verdict.id, str(verdict.observed), classify_failure(verdict.observed)) for verdict in counted
+        ),
         uncounted=tuple(verdict.id for verdict in uncounted),
-        pairs=frozenset().union(*(pairs_reached(trace.compact) for trace in traces)),
+        pairs=frozenset().union(*(collect_state_event_pairs(trace.compact) for trace in traces)),
         sent=frozenset(result.trace.counts),
         excuses=tuple(_explain_uncounted(scenario, verdict) for verdict in uncounted),
     )
@@ -189,13 +200,13 @@ def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
 
 def _explain_uncounted(scenario: Scenario, verdict: Verdict) -> str:
     """Explain why a failed check does not count as a violation."""
-    if is_needed(verdict.severity):
+    if decides_verdict(verdict.severity):
         return "a fault delayed a hash lock, which is known to double a title then (docs/several-ledgers.md)"
-    if not all(map(is_within_fault_bound, ledgers_of(scenario))):
+    if not all(map(is_within_fault_bound, split_by_ledger(scenario))):
         return "more offices lied than the protocol tolerates"
-    if not links_promise(scenario):
+    if not are_links_within_fault_bound(scenario):
         return "lying relayers held as many keys as their link asks for"
-    if refounds(scenario) and verdict.id in {"same-ledger", "nothing-lost"}:
+    if has_refounding(scenario) and verdict.id in {"same-ledger", "nothing-lost"}:
         return "the schedule has the emergency clause, which gives up this guarantee to go on without a quorum"
     return "the scenario says that it should hold, not that it must"
 
@@ -203,8 +214,8 @@ def _explain_uncounted(scenario: Scenario, verdict: Verdict) -> str:
 @gc_afterwards()
 def play_alone(scenario: Scenario) -> Played:
     """Execute the legal steps without consensus, and check them by the second reading. The digest is the state root."""
-    checkers = second_reading(scenario)
-    records = [(0, event) for event in events_of(scenario)]
+    checkers = build_law_checkers(scenario)
+    records = [(0, event) for event in execute_story(scenario)]
     for now, event in records:
         for checker in checkers:
             if type(event) in checker.watches:
@@ -226,16 +237,16 @@ def play_alone(scenario: Scenario) -> Played:
         messages=0,
         lasted_us=0,
         tested=tuple(checker.name for checker in checkers if checker.tally.checks and not checker.tally.missed),
-        reached=situations_reached(LAW, records),
-        breaches=tuple(Breach(name, str(observed), kind_of(observed)) for name, observed in violations),
-        pairs=pairs_reached(records),
+        reached=list_situations_reached(LAW_TARGET, records),
+        breaches=tuple(Breach(name, str(observed), classify_failure(observed)) for name, observed in violations),
+        pairs=collect_state_event_pairs(records),
         counts=counts,
     )
 
 
 def play_for(target: str, scenario: Scenario, signatures: Signatures = "ideal") -> Played:
     """Run a schedule as the fuzzer does for this target: without consensus for `law`, and otherwise in full."""
-    return play_alone(scenario) if target == LAW else play(scenario, signatures)
+    return play_alone(scenario) if target == LAW_TARGET else play(scenario, signatures)
 
 
 def find_violations(
@@ -246,7 +257,7 @@ def find_violations(
     signatures: Signatures = "ideal",
     cells: Sequence[CellCoordinates] = (),
     liars: bool = False,
-    draw: Draw = NEWEST,
+    draw: Draw = LATEST_DRAW,
 ) -> Iterator[Played]:
     """Run the schedules of these seeds in order. With `stop_at_first`, stop after the first that violates a check.
 
@@ -263,14 +274,14 @@ def find_violations(
             return
 
 
-ENOUGH: int = 1_000
+FULL_CAMPAIGN_SCHEDULES: int = 1_000
 """A campaign of this many schedules must reach every listed situation; a smaller one may miss rare ones."""
 
 
 class Campaign:
     """Totals over schedules. `target` is a consensus model or a scenario."""
 
-    def __init__(self, target: str, draw: Draw = NEWEST) -> None:
+    def __init__(self, target: str, draw: Draw = LATEST_DRAW) -> None:
         self.target = target
         self._situations = [name for name in PROBES.get(target, ()) if is_at_least(draw, 4) or name not in SINCE_DRAW_4]
         self.seeds: list[int] = []
@@ -321,12 +332,12 @@ class Campaign:
     @property
     def never_refused(self) -> tuple[str, ...]:
         """The reasons for which no office of this model refused a message; none for a scenario."""
-        return never_refused(self.target, self.pairs) if self.target in MODELS else ()
+        return list_unused_refusals(self.target, self.pairs) if self.target in MODELS else ()
 
     @property
     def is_tested(self) -> bool:
         """False if a large campaign missed a situation, no schedule ran, or no check was exercised."""
-        return bool(self.tested) and (len(self.seeds) < ENOUGH or not self.unreached)
+        return bool(self.tested) and (len(self.seeds) < FULL_CAMPAIGN_SCHEDULES or not self.unreached)
 
     def record(self, wall_us: Micros) -> dict[str, object]:
         """Return the totals as plain values for JSON."""

@@ -46,20 +46,20 @@ from ipchain.trace import (
 )
 
 Record = tuple[Micros, Event]
-Found = Callable[[Iterable[Record]], bool]
-Probe = tuple[tuple[type[Event], ...], Found]
+Detector = Callable[[Iterable[Record]], bool]
+Probe = tuple[tuple[type[Event], ...], Detector]
 """The kinds of event that show a situation, and the function that detects it in the records of those kinds."""
 
-FAR_BEHIND: Final = 5
+FAR_BEHIND_BLOCKS: Final = 5
 """A lag, in blocks, at which an office catches up from a peer's ledger."""
 
-LONG: Final = 3
+MANY_ROUNDS: Final = 3
 """The number of rounds that counts as many."""
 
 MEMBERSHIP: Final = frozenset(("admit-office", "expel-office"))
 
 
-def _probe_on(*kinds: type[Event]) -> Callable[[Found], Probe]:
+def _probe_on(*kinds: type[Event]) -> Callable[[Detector], Probe]:
     """Return a decorator that turns a detector into a probe on these kinds of event."""
     return lambda detector: (kinds, detector)
 
@@ -169,7 +169,7 @@ def _has_caught_up(records: Iterable[Record]) -> bool:
     max_height = 0
     for _, event in records:
         if type(event) is BlockCommitted:
-            if event.height + FAR_BEHIND <= max_height:
+            if event.height + FAR_BEHIND_BLOCKS <= max_height:
                 return True
             max_height = max(max_height, event.height)
     return False
@@ -236,7 +236,7 @@ def _is_node_extended_repeatedly(records: Iterable[Record]) -> bool:
     for _, event in records:
         if type(event) is NodeProposed:
             views_by_parent.setdefault(event.parent, set()).add(event.round)
-    return any(len(views) >= LONG for views in views_by_parent.values())
+    return any(len(views) >= MANY_ROUNDS for views in views_by_parent.values())
 
 
 @_probe_on(LeaderChosen, BlockCommitted)
@@ -244,7 +244,7 @@ def _has_failed_leaders(records: Iterable[Record]) -> bool:
     failed_leaders = -1
     for _, event in records:
         failed_leaders = failed_leaders + 1 if type(event) is LeaderChosen else -1
-        if failed_leaders >= LONG:
+        if failed_leaders >= MANY_ROUNDS:
             return True
     return False
 
@@ -381,7 +381,7 @@ PROBES: Final[Mapping[str, Mapping[str, Probe]]] = {
 """The probe for each situation, by target of the fuzzer and in the order of reports."""
 
 
-def situations_reached(model: str, records: Iterable[Record]) -> tuple[str, ...]:
+def list_situations_reached(model: str, records: Iterable[Record]) -> tuple[str, ...]:
     """List the model's situations that occur in these records."""
     probes = PROBES.get(model, _LEADER_PROBES)
 
@@ -439,7 +439,7 @@ REFUSALS: Final[Mapping[str, frozenset[str]]] = {
 """Every reason for which each model refuses a message."""
 
 
-def pairs_reached(records: Iterable[Record]) -> frozenset[Pair]:
+def collect_state_event_pairs(records: Iterable[Record]) -> frozenset[Pair]:
     """Collect the pairs of state and event that occurred in a run."""
     observations: set[tuple[bool, bool, str, str]] = set()
     pairs: set[Pair] = set()
@@ -478,7 +478,7 @@ def pairs_reached(records: Iterable[Record]) -> frozenset[Pair]:
     return frozenset(pairs)
 
 
-def never_refused(model: str, pairs: Iterable[Pair]) -> tuple[str, ...]:
+def list_unused_refusals(model: str, pairs: Iterable[Pair]) -> tuple[str, ...]:
     """List, sorted, the model's reasons for refusing a message that occur in none of the pairs."""
     used_reasons = {event.rpartition("(")[2].removesuffix(")") for _, event in pairs if event.startswith("refuses ")}
     return tuple(sorted(REFUSALS[model] - used_reasons))

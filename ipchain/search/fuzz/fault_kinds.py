@@ -17,9 +17,9 @@ from msgspec.structs import replace
 from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.faults import (
-    Boundary,
     Busy,
     Crash,
+    CrashBoundary,
     Fault,
     FaultDetails,
     FaultKind,
@@ -35,7 +35,7 @@ from ipchain.scenario.sections.faults import (
     TargetRole,
 )
 from ipchain.scenario.sections.ledgers import LedgerLink
-from ipchain.scenario_driver.random_faults import DRAWN
+from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
 from ipchain.search.fuzz.tuning import Pace
 
 _MAX_FAULTS: Final = 30
@@ -52,9 +52,9 @@ class FaultTargets(Struct, frozen=True):
     pace: Pace
 
 
-def storm(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> tuple[Fault, ...]:
+def draw_storm(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> tuple[Fault, ...]:
     """Draw random faults that begin and end between 0 and `until_us`."""
-    kinds = rng.sample(KINDS, rng.between(1, len(KINDS)))
+    kinds = rng.sample(FAULT_KINDS, rng.between(1, len(FAULT_KINDS)))
     faults: list[Fault] = []
     for number in range(rng.between(3, _MAX_FAULTS)):
         kind = rng.choose(kinds)
@@ -64,14 +64,14 @@ def storm(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> t
         )
         duration_us = rng.between(_MIN_DURATION_US, max(_MIN_DURATION_US, max_duration_us))
         details = _draw_details(kind, rng, fault_targets)
-        faults.append(fault(f"{kind}-{number}", kind, details, start_us, min(duration_us, until_us - start_us)))
+        faults.append(build_fault(f"{kind}-{number}", kind, details, start_us, min(duration_us, until_us - start_us)))
 
     if rng.happens(1, 3):
         faults += _draw_leader_failures(rng, fault_targets, until_us)
     return tuple(faults)
 
 
-def silences(rng: RandomStream, pace: Pace, until_us: Micros) -> tuple[Fault, ...]:
+def draw_silences(rng: RandomStream, pace: Pace, until_us: Micros) -> tuple[Fault, ...]:
     """Draw repeated total outages of about one message delay.
 
     They drop all copies of a message that is sent only once.
@@ -82,12 +82,12 @@ def silences(rng: RandomStream, pace: Pace, until_us: Micros) -> tuple[Fault, ..
         duration_us = rng.between(pace.timeout_us // 20, pace.timeout_us // 5)
         if start_us + duration_us >= until_us:
             break
-        faults.append(fault(f"silence-{len(faults)}", "lose", MessageFault(Fraction(1)), start_us, duration_us))
+        faults.append(build_fault(f"silence-{len(faults)}", "lose", MessageFault(Fraction(1)), start_us, duration_us))
         start_us += duration_us + rng.between(pace.timeout_us // 10, pace.timeout_us // 2)
     return tuple(faults)
 
 
-def relay_trouble(rng: RandomStream, link: LedgerLink) -> RelayFault:
+def draw_relay_fault(rng: RandomStream, link: LedgerLink) -> RelayFault:
     """Draw a misbehaviour of some or all relayers of a link. None of these needs an office's key."""
     misbehaviour: RelayTrouble = rng.choose(("silent", "slow", "slow", "repeating", "forging"))
     relayer_count = rng.choose((None, rng.between(1, link.relayers)))  # None means all
@@ -97,7 +97,7 @@ def relay_trouble(rng: RandomStream, link: LedgerLink) -> RelayFault:
     return details
 
 
-def fault(name: str, kind: FaultKind, details: FaultDetails, from_us: Micros, for_us: Micros) -> Fault:
+def build_fault(name: str, kind: FaultKind, details: FaultDetails, from_us: Micros, for_us: Micros) -> Fault:
     """Build a fault that begins at `from_us` and lasts `for_us`."""
     return Fault(name, kind, details, from_us, None, for_us, "", 0)
 
@@ -120,7 +120,7 @@ def _draw_leader_failures(rng: RandomStream, fault_targets: FaultTargets, until_
         if start_us + duration_us >= until_us:
             break
         kind, details = rng.choose(_LEADER_FAULTS)
-        faults.append(fault(f"hunt-{number}", kind, details, start_us, duration_us))
+        faults.append(build_fault(f"hunt-{number}", kind, details, start_us, duration_us))
     return faults
 
 
@@ -138,7 +138,7 @@ def _draw_target(rng: RandomStream, fault_targets: FaultTargets) -> Target:
 
 def _draw_crash(rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
     """Draw a crash, which is immediate or at a crash point."""
-    crash_points: tuple[Boundary, ...] = get_args(Boundary)
+    crash_points: tuple[CrashBoundary, ...] = get_args(CrashBoundary)
     target = _draw_target(rng, fault_targets)
     crash_point = rng.choose(crash_points) if rng.happens(1, 2) else None
     return Crash(target, crash_point)
@@ -177,14 +177,16 @@ _FUZZER_GENERATORS: Final[Mapping[FaultKind, Callable[[RandomStream, FaultTarget
 }
 """Kinds that are drawn differently than in written scenarios: harsher, or ending in time."""
 
-KINDS: Final = tuple(DRAWN)
+FAULT_KINDS: Final = tuple(FAULT_DRAWERS)
 """Every kind of fault that can be drawn."""
 
 
 def _draw_details(kind: FaultKind, rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
     if kind in _FUZZER_GENERATORS:
         return _FUZZER_GENERATORS[kind](rng, fault_targets)
-    return _scale_to_pace(kind, DRAWN[kind](rng, fault_targets.offices, fault_targets.tolerated), fault_targets.pace)
+    return _scale_to_pace(
+        kind, FAULT_DRAWERS[kind](rng, fault_targets.offices, fault_targets.tolerated), fault_targets.pace
+    )
 
 
 def _scale_to_pace(kind: FaultKind, details: FaultDetails, pace: Pace) -> FaultDetails:

@@ -14,13 +14,13 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.faults import Fault
 from ipchain.search.fuzz.coverage import Pair
-from ipchain.search.fuzz.fault_kinds import FaultTargets, storm
+from ipchain.search.fuzz.fault_kinds import FaultTargets, draw_storm
 from ipchain.search.fuzz.histories import LOST_DISK
-from ipchain.search.fuzz.schedule import OUT_OF_THE_CORE, STEADY
-from ipchain.search.fuzz.settings import WORKS
+from ipchain.search.fuzz.schedule import OUTSIDE_CORE_PREFIX, STEADY_LEADER
+from ipchain.search.fuzz.settings import NEW_LEDGER_WORKS
 from ipchain.search.fuzz.tuning import Pace
 
 Lineage = tuple[int, ...]
@@ -65,7 +65,7 @@ class Corpus:
         return plan
 
 
-def varied(schedule: Scenario, seed: int, prefix: str = "") -> Scenario:
+def draw_variant(schedule: Scenario, seed: int, prefix: str = "") -> Scenario:
     """Draw a variant of a schedule.
 
     Only the faults whose id has this prefix change, and none ends later than the last of them did.
@@ -74,10 +74,10 @@ def varied(schedule: Scenario, seed: int, prefix: str = "") -> Scenario:
     mutable_faults = [fault for fault in schedule.faults if _is_mutable(fault, prefix)]
     fixed_faults = [fault for fault in schedule.faults if fault not in mutable_faults]
     until_us = max([SECOND, *((fault.from_us or 0) + fault.for_us for fault in mutable_faults)])
-    ledger_scenario = rng.choose(ledgers_of(schedule)) if schedule.ledgers else schedule
+    ledger_scenario = rng.choose(split_by_ledger(schedule)) if schedule.ledgers else schedule
     new_faults = [
         replace(fault, ledger=ledger_scenario.ledger)
-        for fault in storm(rng, _build_fault_targets(ledger_scenario), until_us)
+        for fault in draw_storm(rng, _build_fault_targets(ledger_scenario), until_us)
     ]
 
     loses_disk = any(fault.id == LOST_DISK for fault in mutable_faults)
@@ -99,7 +99,9 @@ def varied(schedule: Scenario, seed: int, prefix: str = "") -> Scenario:
 
     # These two expectations presume the faults as they were drawn.
     expectations = tuple(
-        expectation for expectation in schedule.expect if prefix or expectation.id not in {STEADY, WORKS}
+        expectation
+        for expectation in schedule.expect
+        if prefix or expectation.id not in {STEADY_LEADER, NEW_LEDGER_WORKS}
     )
     return replace(
         schedule,
@@ -111,7 +113,7 @@ def varied(schedule: Scenario, seed: int, prefix: str = "") -> Scenario:
 
 def _is_mutable(fault: Fault, prefix: str) -> bool:
     """Return whether a variant may change this fault."""
-    if not fault.id.startswith(prefix) or fault.id.startswith(OUT_OF_THE_CORE):
+    if not fault.id.startswith(prefix) or fault.id.startswith(OUTSIDE_CORE_PREFIX):
         return False
     return fault.after is None and fault.kind != "byzantine"
 

@@ -31,7 +31,7 @@ Process = subprocess.Popen[str]
 
 
 @contextmanager
-def started(hash_seed: str = "1") -> Iterator[Process]:
+def start_hash_seed_worker(hash_seed: str = "1") -> Iterator[Process]:
     """Start a worker process that imports ipchain and waits for schedules. Kill it when the context ends."""
     # -P: a folder named ipchain in the user's working directory is not the program.
     with subprocess.Popen(  # noqa: S603 - our own interpreter and module
@@ -48,15 +48,15 @@ def started(hash_seed: str = "1") -> Iterator[Process]:
             process.kill()
 
 
-def begin(process: Process, schedule: Scenario) -> None:
+def send_first_schedule(process: Process, schedule: Scenario) -> None:
     """Send the worker its first schedule, so that it works while the fuzzing campaign still runs."""
     assert process.stdin is not None
-    # If the worker has failed, `differing` reports why. The buffer of `process.stdin` must then be empty.
+    # `find_hash_seed_dependent` reports a worker's failure. The buffer of `process.stdin` must then be empty.
     with suppress(BrokenPipeError), open(process.stdin.fileno(), "wb", closefd=False) as pipe:
         pipe.write(_encode_schedule(schedule).encode())
 
 
-def differing(
+def find_hash_seed_dependent(
     schedules: Sequence[Scenario], first_worker: Process, local_digests: Sequence[str], *, begun: int = 0
 ) -> list[int]:
     """Return the indices of the schedules whose trace depends on the hash seed. Raise ComputerError if a worker fails.
@@ -76,7 +76,7 @@ def differing(
     if not doubtful_indices:
         return []
 
-    with started("2") as second_worker:
+    with start_hash_seed_worker("2") as second_worker:
         second_digests = _collect_digests(second_worker, [schedules[index] for index in doubtful_indices])
     return [
         index for index, digest in zip(doubtful_indices, second_digests, strict=True) if digest != first_digests[index]

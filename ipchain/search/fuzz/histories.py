@@ -15,7 +15,7 @@ from typing import Final, cast, get_args
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tendermint.timeouts import propose_wait_us, vote_wait_us
-from ipchain.experiment.generated_scenarios import filings
+from ipchain.experiment.generated_scenarios import build_filing_load
 from ipchain.governance.constitution import Constitution, OneOfficeOneVote
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import AdmitOffice, ExpelOffice
@@ -37,15 +37,15 @@ from ipchain.scenario.sections.faults import (
 )
 from ipchain.scenario.sections.governance import Governance
 from ipchain.scenario.sections.steps import NewStore, Register, Step
-from ipchain.search.fuzz.fault_kinds import FaultTargets, fault
-from ipchain.search.fuzz.tuning import ModelName, may_be_away
-from ipchain.search.fuzz.votes import ballots, proposal
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault
+from ipchain.search.fuzz.tuning import ModelName, count_tolerated_outages
+from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
 
 History = Callable[[Scenario, RandomStream, FaultTargets], Scenario]
 """Adds faults and steps, and sets the duration. The first office stays a member and keeps its disk."""
 
 
-def histories_of(model: str) -> tuple[History, ...]:
+def list_histories(model: str) -> tuple[History, ...]:
     """List the histories that fit a consensus model. One that is repeated is drawn more often."""
     histories: list[History] = []
     if MODELS[model].trust == "may lie":
@@ -53,7 +53,7 @@ def histories_of(model: str) -> tuple[History, ...]:
             # Tendermint leaves no round before it has heard a quorum in it, so holding messages makes none fail.
             histories += [with_late_rounds, with_late_rounds, with_rival_locks]
         else:
-            histories += [with_cut_rounds] * 3
+            histories += [with_failing_rounds] * 3
 
     is_built_in = model in get_args(ModelName)
     if is_built_in and MODELS[model].next_epoch is not None:
@@ -71,14 +71,14 @@ _MAX_BACKOFF: Final = 8
 _LATE_PERIODS: Final = 30
 
 
-def with_cut_rounds(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+def with_failing_rounds(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
     """Give every office a filing, and make round after round fail at that height. Do so twice."""
     faults: list[Fault] = []
     steps: list[Step] = []
     at_us = 2 * targets.pace.timeout_us
     quorum = MODELS[scenario.consensus.model].quorum(len(targets.offices))
     for _ in range(2):
-        steps += filings_at(scenario, targets.offices, at_us + 1, len(steps))
+        steps += build_filings(scenario, targets.offices, at_us + 1, len(steps))
         at_us = _add_failing_rounds(faults, rng, targets, quorum, at_us) + _MAX_BACKOFF * targets.pace.timeout_us
     return replace(scenario, faults=tuple(faults), steps=tuple(steps), duration_us=at_us)
 
@@ -147,7 +147,7 @@ def with_late_rounds(scenario: Scenario, rng: RandomStream, targets: FaultTarget
         deaf_offices = tuple(sorted(rng.sample((late_office, *other_offices), deaf_count)))
         _add_fault(faults, "partition", Partition(unheard=(unheard_office,), deaf=deaf_offices), at_us, duration_us)
         at_us += duration_us
-    load = filings(Fraction(1 + SECOND // (4 * timeout_us)), offices, 0, at_us)
+    load = build_filing_load(Fraction(1 + SECOND // (4 * timeout_us)), offices, 0, at_us)
     return replace(scenario, faults=tuple(faults), load=(load,), duration_us=at_us)
 
 
@@ -167,7 +167,7 @@ def with_rival_locks(scenario: Scenario, rng: RandomStream, targets: FaultTarget
 
     faults: list[Fault] = []
     at_us = 2 * timeout_us
-    steps = filings_at(scenario, offices, at_us, 0)
+    steps = build_filings(scenario, offices, at_us, 0)
     for round_ in range(rng.choose((3, 3, 3, 4, 7))):
         proposer = offices[round_ % len(offices)]
         locker = rivals[round_ % 2]
@@ -192,7 +192,9 @@ def with_rival_locks(scenario: Scenario, rng: RandomStream, targets: FaultTarget
     return replace(scenario, consensus=consensus, faults=tuple(faults), steps=steps, duration_us=at_us)
 
 
-def filings_at(scenario: Scenario, offices: Sequence[OfficeId], at_us: Micros, first_number: int) -> tuple[Step, ...]:
+def build_filings(
+    scenario: Scenario, offices: Sequence[OfficeId], at_us: Micros, first_number: int
+) -> tuple[Step, ...]:
     """Build one filing of a design at each office, numbered from `first_number`."""
     names = {office: f"round-{number}" for number, office in enumerate(offices, first_number)}
     acts = (Register(RightId(name), Kind.DESIGN, office, scenario.parties[0].id) for office, name in names.items())
@@ -226,9 +228,9 @@ def with_interrupted_changes(scenario: Scenario, rng: RandomStream, targets: Fau
     for office in rng.sample(offices[1:], 2):
         for content in (ExpelOffice(office), AdmitOffice(office)):
             name = f"members-{len(steps) // 2}"
-            steps.append(proposal(name, offices[0], content, at_us))
+            steps.append(build_proposal_step(name, offices[0], content, at_us))
             at_us += 2 * timeout_us
-            steps.append(ballots(f"{name}-ballots", name, tuple((voter, "yes") for voter in offices), at_us))
+            steps.append(build_vote_step(f"{name}-ballots", name, tuple((voter, "yes") for voter in offices), at_us))
             at_us += rng.between(3, 8) * delay_us + delay_us // 2
             duration_us = rng.between(timeout_us, 5 * timeout_us)
             kind, details = rng.choose(_INTERRUPTIONS)
@@ -238,7 +240,7 @@ def with_interrupted_changes(scenario: Scenario, rng: RandomStream, targets: Fau
     return replace(
         scenario,
         governance=Governance("one-office-one-vote", Constitution(offices, OneOfficeOneVote(), rule)),
-        load=(filings(Fraction(2), offices, 0, at_us),),
+        load=(build_filing_load(Fraction(2), offices, 0, at_us),),
         faults=tuple(faults),
         steps=tuple(steps),
         duration_us=at_us,
@@ -269,7 +271,7 @@ def with_lost_disk(scenario: Scenario, rng: RandomStream, targets: FaultTargets)
 
     steps: tuple[Step, ...] = ()
     end_us = calm_us
-    is_vote_needed = may_be_away(consensus.settings, cast("ModelName", consensus.model), len(offices)) < 1
+    is_vote_needed = count_tolerated_outages(consensus.settings, cast("ModelName", consensus.model), len(offices)) < 1
     if loss == "lost" or is_vote_needed or rng.happens(1, 4):
         steps = (Step("new-store", "new-store", NewStore(victim), calm_us, None, "final", "", "", 0),)
         end_us += 2 * SECOND
@@ -277,12 +279,12 @@ def with_lost_disk(scenario: Scenario, rng: RandomStream, targets: FaultTargets)
     other_offices = tuple(office for office in offices if office != victim)
     return replace(
         scenario,
-        load=(filings(Fraction(1 + SECOND // timeout_us), other_offices, 0, calm_us),),
-        faults=(fault(LOST_DISK, "disk", DiskFault((victim,), loss), start_us, duration_us),),
+        load=(build_filing_load(Fraction(1 + SECOND // timeout_us), other_offices, 0, calm_us),),
+        faults=(build_fault(LOST_DISK, "disk", DiskFault((victim,), loss), start_us, duration_us),),
         steps=steps,
         duration_us=end_us,
     )
 
 
 def _add_fault(faults: list[Fault], kind: FaultKind, details: FaultDetails, from_us: Micros, for_us: Micros) -> None:
-    faults.append(fault(f"{kind}-{len(faults)}", kind, details, from_us, for_us))
+    faults.append(build_fault(f"{kind}-{len(faults)}", kind, details, from_us, for_us))

@@ -1,8 +1,8 @@
 """Fuzz the legal rules quickly, without a network or consensus.
 
-The registers alone execute a story, which is a random series of legal acts. The checkers of `second_reading` judge the
-outcome. They see the events that a full run of the scenario gives them, except those of certificates and of deposited
-texts.
+The registers alone execute a story, which is a random series of legal acts. The checkers of `build_law_checkers` judge
+the outcome. They see the events that a full run of the scenario gives them, except those of certificates and of
+deposited texts.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -17,36 +17,36 @@ from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.checkers.second_reading.tracker import share_tracker
 from ipchain.names import Height
-from ipchain.office.trace_events import executed
-from ipchain.scenario.checking.times import latest_start
+from ipchain.office.trace_events import build_entry_event
+from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Register, Step
-from ipchain.scenario_driver.end_state import deposit_shown, own_register_shown, right_shown
-from ipchain.search.fuzz.alone import RegistersAlone
+from ipchain.scenario_driver.register_events import build_deposit_event, build_own_register_events, build_right_events
+from ipchain.search.fuzz.alone import StandaloneRegisters
 from ipchain.trace import BlockCommitted, CalendarJumped, Event, LedgerShown
 
-LAW: Final = "law"
+LAW_TARGET: Final = "law"
 """The target of `ipchain fuzz` that makes this search."""
 
 
-def second_reading(scenario: Scenario) -> tuple[OneOwner | LifeCycleRespected | DueDates | RegisterRules, ...]:
+def build_law_checkers(scenario: Scenario) -> tuple[OneOwner | LifeCycleRespected | DueDates | RegisterRules, ...]:
     """Build the checkers that judge a story.
 
     Show each event to every checker that watches its type, then `close` them and read their `tally`.
     """
     profiles = {office.code: office.legal for office in scenario.offices}
-    due_dates = DueDates(profiles, latest_start(scenario), courts=scenario.courts)
+    due_dates = DueDates(profiles, find_latest_start_date(scenario), courts=scenario.courts)
     checkers = (OneOwner(), LifeCycleRespected(profiles), due_dates, RegisterRules(scenario))
     share_tracker(checkers)
     return checkers
 
 
-def events_of(scenario: Scenario) -> Iterator[Event]:
+def execute_story(scenario: Scenario) -> Iterator[Event]:
     """Execute a story, and yield the trace events of its entries and of the offices' final state."""
     offices = [office.code for office in scenario.offices]
-    executor = RegistersAlone(scenario, offices)
+    executor = StandaloneRegisters(scenario, offices)
     for step in scenario.steps:
         executor.take(step)
 
@@ -54,7 +54,7 @@ def events_of(scenario: Scenario) -> Iterator[Event]:
     first_office = offices[0]
     last_height = Height(len(executor.executed))
     for height, (entry, receipt) in enumerate(executor.executed, 1):
-        yield executed(receipt.signer, Height(height), 0, entry, receipt)
+        yield build_entry_event(receipt.signer, Height(height), 0, entry, receipt)
         yield BlockCommitted(first_office, Height(height), entry.name, "", "", "", first_office, (entry.name,), 0, ())
 
     yield CalendarJumped("", executor.today.isoformat())
@@ -62,13 +62,13 @@ def events_of(scenario: Scenario) -> Iterator[Event]:
     rights = sorted(step.act.right for step in scenario.steps if isinstance(step.act, Register))
     for right in rights:
         if view := registers.view(right, executor.today):
-            yield from right_shown(first_office, view)
+            yield from build_right_events(first_office, view)
     for office in offices:
-        yield from own_register_shown(office, registers, rights, executor.today)
-    yield from (deposit_shown(first_office, deposit) for deposit in registers.deposits.values())
+        yield from build_own_register_events(office, registers, rights, executor.today)
+    yield from (build_deposit_event(first_office, deposit) for deposit in registers.deposits.values())
 
 
-def smallest(scenario: Scenario, still_fails: Callable[[Scenario], bool]) -> Scenario:
+def shrink_story(scenario: Scenario, still_fails: Callable[[Scenario], bool]) -> Scenario:
     """Remove the steps that a story's failure does not need. Halves are tried first, single steps last."""
     chunk_size = len(scenario.steps)
     while chunk_size := chunk_size // 2:

@@ -17,9 +17,9 @@ from ipchain.names import Micros, OfficeId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import (
-    Boundary,
     Clog,
     Crash,
+    CrashBoundary,
     Fault,
     FaultDetails,
     FaultKind,
@@ -29,8 +29,8 @@ from ipchain.scenario.sections.faults import (
     TargetRole,
 )
 from ipchain.scenario.sections.steps import Query, Step
-from ipchain.search.fuzz.fault_kinds import FaultTargets, fault
-from ipchain.search.fuzz.histories import filings_at
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault
+from ipchain.search.fuzz.histories import build_filings
 
 _LEADER: Final = TargetRole("leader")
 
@@ -45,7 +45,7 @@ _CUTS: Final[_Cuts] = (
 )
 """The ways to cut off a leader. Unlike a partition, message loss spares the messages in flight."""
 
-_CRASH_POINTS: Final[tuple[Boundary, ...]] = (
+_CRASH_POINTS: Final[tuple[CrashBoundary, ...]] = (
     "before-persist",
     "before-persist",
     "after-persist",
@@ -212,14 +212,14 @@ class _LeaderChanges:
     def _fail_random_elections(self) -> Micros:
         return self._fail_elections(self._draw_victims(), self._rng.choose(_CRASH_POINTS))
 
-    def _fail_elections(self, offices: tuple[OfficeId, ...], point: Boundary) -> Micros:
+    def _fail_elections(self, offices: tuple[OfficeId, ...], point: CrashBoundary) -> Micros:
         """Let several elections fail at the same crash point, so that terms grow while logs do not."""
         duration_us = self._timeout_us // 2
         for _ in range(self._rng.between(2, 4)):
             duration_us += self._crash_at_point(offices, point, self._now_us + duration_us)
         return duration_us
 
-    def _crash_at_point(self, offices: tuple[OfficeId, ...], point: Boundary, from_us: Micros) -> Micros:
+    def _crash_at_point(self, offices: tuple[OfficeId, ...], point: CrashBoundary, from_us: Micros) -> Micros:
         """Crash these offices at their next record. Half a timeout after the last block, that is a term or a vote."""
         duration_us = self._draw_timeouts_us(2, 3)
         self._add_fault("crash", Crash(offices, point), from_us + self._delay_us, duration_us - self._delay_us)
@@ -260,7 +260,7 @@ class _LeaderChanges:
         return self._rng.between(min_count, max_count) * self._delay_us + self._delay_us // 2
 
     def _add_filings(self, offices: Sequence[OfficeId], at_us: Micros) -> None:
-        self._steps += filings_at(self._scenario, offices, at_us, len(self._steps))
+        self._steps += build_filings(self._scenario, offices, at_us, len(self._steps))
 
     def _add_reads(self, offices: Sequence[OfficeId], within_us: Micros) -> None:
         """Read the first filed right at each of these offices, at a random time in the next `within_us`."""
@@ -270,4 +270,4 @@ class _LeaderChanges:
             self._steps.append(Step(f"look-{len(self._steps)}", "query", read, at_us, None, "final", "", "", 0))
 
     def _add_fault(self, kind: FaultKind, details: FaultDetails, from_us: Micros, for_us: Micros) -> None:
-        self._faults.append(fault(f"change-{len(self._faults)}", kind, details, from_us, for_us))
+        self._faults.append(build_fault(f"change-{len(self._faults)}", kind, details, from_us, for_us))

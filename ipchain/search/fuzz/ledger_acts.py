@@ -11,7 +11,7 @@ from typing import Final
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.steps import Reaches
 
-MOMENTS: Final[tuple[Reaches, ...]] = ("submitted", "sent", "taken", "final")
+CROSSING_STAGES: Final[tuple[Reaches, ...]] = ("submitted", "sent", "taken", "final")
 """The stages of a crossing at which a step or fault can begin."""
 _DUE_MS: Final = (5_000, 25_000)
 """The earliest and latest time of a step that waits for no crossing."""
@@ -84,7 +84,7 @@ _ENDED_BY: Final = {
 }
 """For each verb, the verb and keys of an act that may end it at the same office."""
 
-FOR_VALUE_CHAINS: Final = {"west": ("DE",), "east": ("CH", "IN")}
+VALUE_CHAIN_OFFICES: Final = {"west": ("DE",), "east": ("CH", "IN")}
 """Further offices, which keep the kinds of right in `_VALUE_CHAINS`."""
 
 _VALUE_CHAINS: Final = (
@@ -99,7 +99,7 @@ _VALUE_CHAINS: Final = (
 """Each row: a right's home office, an office on the other ledger, its kind, and an act that is typical of it."""
 
 
-class Story:
+class CrossLedgerStory:
     """Collects the steps of a schedule, each as the content of a YAML flow mapping.
 
     `offices` are the offices that act, by ledger. `neighbours` gives for each ledger those to which it has a link.
@@ -203,7 +203,7 @@ class Story:
 
     def draw_value_chain(self, *, shares_deposits: bool) -> None:
         """Add a right of any kind with fees, a royalty and deposits, while the calendar jumps."""
-        self._ledger_of |= {office: ledger for ledger, members in FOR_VALUE_CHAINS.items() for office in members}
+        self._ledger_of |= {office: ledger for ledger, members in VALUE_CHAIN_OFFICES.items() for office in members}
         rng = self._rng
         right = f"right-{len(self.steps)}"
         home, abroad, kind, (typical_verb, typical_keys) = rng.choose(_VALUE_CHAINS)
@@ -267,7 +267,7 @@ class Story:
 
     def moment(self) -> str:
         """Draw a stage of one of the last two crossings, as the YAML keys that make a step or fault begin then."""
-        return f"after: {self._rng.choose(self.crossings[-2:])}, reaches: {self._rng.choose(MOMENTS)}"
+        return f"after: {self._rng.choose(self.crossings[-2:])}, reaches: {self._rng.choose(CROSSING_STAGES)}"
 
     def _add_crossing(
         self, when: str, right: str, source: str, destination: str, *, is_move: bool, step_id: str = ""

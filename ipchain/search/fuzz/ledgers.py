@@ -22,19 +22,26 @@ from ipchain.experiment.runner import Result
 from ipchain.names import MILLISECOND
 from ipchain.random_streams import RandomStream
 from ipchain.rights.clauses import EDITION_2026, EDITION_2027, ENTITLEMENT, RESTORATION
-from ipchain.rights.neighbours import SHARES
+from ipchain.rights.neighbours import SHAREABLE_GROUPS
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.yaml.writing import format_inline_list
-from ipchain.search.fuzz.fault_kinds import relay_trouble
-from ipchain.search.fuzz.ledger_acts import FOR_VALUE_CHAINS, HOLDINGS, HOLDINGS_FILE, MOMENTS, PARTIES, Story
-from ipchain.search.fuzz.overlay import DRAWN
-from ipchain.search.shrinking.reproduction import kind_of
+from ipchain.search.fuzz.fault_kinds import draw_relay_fault
+from ipchain.search.fuzz.ledger_acts import (
+    CROSSING_STAGES,
+    HOLDINGS,
+    HOLDINGS_FILE,
+    PARTIES,
+    VALUE_CHAIN_OFFICES,
+    CrossLedgerStory,
+)
+from ipchain.search.fuzz.overlay import DRAWN_FAULT_PREFIX
+from ipchain.search.shrinking.reproduction import classify_failure
 from ipchain.trace import FaultBegan
 
-LEDGERS: Final = "ledgers"
+LEDGERS_TARGET: Final = "ledgers"
 """The target of `ipchain fuzz` that draws these schedules."""
 
 _NAME_PREFIX: Final = "drawn-ledgers-"
@@ -45,7 +52,7 @@ _PAIRS: Final = (("west", "east"), ("east", "north"), ("west", "north"))
 """One link joins two ledgers, two make a row and three a circle. The first is the `bridge`."""
 
 
-def drawn_ledgers(seed: int, law: str = EDITION_2027) -> Scenario:
+def draw_multi_ledger_schedule(seed: int, law: str = EDITION_2027) -> Scenario:
     """Draw the schedule of this seed. Its ledgers have this law, or an older one and perhaps a vote on this one."""
     rng = RandomStream(seed, "fuzz:ledgers")
     schedule = _ScheduleBuilder(rng, law)
@@ -81,14 +88,14 @@ def drawn_ledgers(seed: int, law: str = EDITION_2027) -> Scenario:
     return replace(scenario, faults=(*scenario.faults, *relay_faults), budget=Budget())
 
 
-def has_known_hole(result: Result) -> bool:
+def shows_known_hash_lock_flaw(result: Result) -> bool:
     """Return whether this is a drawn schedule in which a hash lock duplicated a title after a fault had begun."""
     first_fault_us = next((at_us for at_us, _ in result.trace.only(FaultBegan)), result.ended_at_us)
     if not result.scenario.name.startswith(_NAME_PREFIX):
         return False
     return any(
         verdict.finding is Finding.DOES_NOT_HOLD
-        and kind_of(verdict.observed) == ("one-title.lock",)
+        and classify_failure(verdict.observed) == ("one-title.lock",)
         and first_fault_us < (verdict.first_bad_at or 0)
         for verdict in result.verdicts
     )
@@ -99,13 +106,13 @@ def _draw_timed_relay_fault(rng: RandomStream, scenario: Scenario, crossings: li
 
     Later packets overtake those that slow relayers hold.
     """
-    details = relay_trouble(rng, rng.choose(scenario.links))
+    details = draw_relay_fault(rng, rng.choose(scenario.links))
     duration_us = rng.between(500, rng.choose((3_000, 20_000))) * MILLISECOND
     start_us = rng.between(1, 20_000) * MILLISECOND
-    fault = Fault(f"{DRAWN}relay-{number}", "relay", details, start_us, None, duration_us, "", 0)
+    fault = Fault(f"{DRAWN_FAULT_PREFIX}relay-{number}", "relay", details, start_us, None, duration_us, "", 0)
     if rng.happens(1, 2):
         return fault
-    return structs.replace(fault, from_us=None, after=rng.choose(crossings), reaches=rng.choose(MOMENTS))
+    return structs.replace(fault, from_us=None, after=rng.choose(crossings), reaches=rng.choose(CROSSING_STAGES))
 
 
 class _ScheduleBuilder:
@@ -139,7 +146,9 @@ class _ScheduleBuilder:
             neighbours[neighbour].append(ledger)
         acting_offices = {name: _ACTING_OFFICES[name] for name in self.models}
         restores = RESTORATION.is_in(self.law)
-        self.story = Story(rng, acting_offices, neighbours, shares_records=self.shares_records, restores=restores)
+        self.story = CrossLedgerStory(
+            rng, acting_offices, neighbours, shares_records=self.shares_records, restores=restores
+        )
         self.homes = dict.fromkeys(PARTIES, "EM")
         if ENTITLEMENT.is_in(law) and rng.happens(1, 4):
             self.homes["ben"] = "AR"  # outside the Madrid and Hague systems
@@ -157,13 +166,13 @@ class _ScheduleBuilder:
             "expires": f"{rng.choose((5, 8, 20, 120))} s",
         }
         if self.shares_records and rng.happens(1, 8):
-            keys["shares"] = format_inline_list(rng.sample(SHARES, rng.between(1, len(SHARES) - 1)))
+            keys["shares"] = format_inline_list(rng.sample(SHAREABLE_GROUPS, rng.between(1, len(SHAREABLE_GROUPS) - 1)))
         return keys
 
     def add_value_chain(self) -> None:
         """Enable the value chain, and add the offices that it needs."""
         self.has_value_chain = True
-        for name, offices in FOR_VALUE_CHAINS.items():
+        for name, offices in VALUE_CHAIN_OFFICES.items():
             self.seats[name] += offices
 
     def add_spare_member(self) -> str:
@@ -219,7 +228,7 @@ class _ScheduleBuilder:
                 f"offices: {{{offices}}}\nnetwork: {{delay: 10 ms}}\nledgers: {{{', '.join(ledgers)}}}",
                 f"parties: {{{', '.join(parties)}}}",
                 *self.more,
-                *(f"{key}: {_entries(lines)}" for key, lines in lists.items()),
+                *(f"{key}: {_format_entries(lines)}" for key, lines in lists.items()),
             )
         )
 
@@ -243,7 +252,7 @@ class _ScheduleBuilder:
         """
         rng = self.rng
         ledger = rng.choose(tuple(self.seats))
-        when = self.story.moment() if rng.happens(1, 4) else f"after: out, reaches: {rng.choose(MOMENTS)}"
+        when = self.story.moment() if rng.happens(1, 4) else f"after: out, reaches: {rng.choose(CROSSING_STAGES)}"
         if not rng.happens(2, 3):
             when = f"at: {rng.between(2_000, 20_000)} ms"
 
@@ -253,10 +262,11 @@ class _ScheduleBuilder:
         halt = rng.choose(
             ("crash: all", "crash: all", "pause: all", "crash: leader", single_crash, double_crash, *partitions)
         )
-        return f"id: {DRAWN}halt-{number}, {when}, for: {rng.between(500, 20_000)} ms, ledger: {ledger}, {halt}"
+        duration_ms = rng.between(500, 20_000)
+        return f"id: {DRAWN_FAULT_PREFIX}halt-{number}, {when}, for: {duration_ms} ms, ledger: {ledger}, {halt}"
 
 
-def _entries(lines: list[str]) -> str:
+def _format_entries(lines: list[str]) -> str:
     return "".join(f"\n  - {{{line}}}" for line in lines) or "[]"
 
 
@@ -341,7 +351,7 @@ def _add_outside_signer(schedule: _ScheduleBuilder) -> None:
     schedule.add_relay_fault(f"lying, signers: [{schedule.add_spare_member()}, {_INVENTED_OFFICES['west'][0]}]")
 
 
-def _release(schedule: _ScheduleBuilder) -> None:
+def _add_release(schedule: _ScheduleBuilder) -> None:
     """Release a title before its packet expires, or after an expiry that the receiver has not heard of."""
     is_early = schedule.rng.happens(1, 2)
     schedule.bridge |= {"proof": "members", "expires": "2 min" if is_early else "5 s"}
@@ -399,7 +409,7 @@ _OCCASIONS: Final[tuple[Callable[[_ScheduleBuilder], None], ...]] = (
     _add_long_silence,
     _add_shared_office,
     _add_outside_signer,
-    _release,
+    _add_release,
     _add_signer_change,
     _add_load,
     _add_review_times,

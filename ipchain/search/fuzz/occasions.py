@@ -26,12 +26,12 @@ from ipchain.scenario.sections.faults import (
 )
 from ipchain.scenario.sections.network import Jitter
 from ipchain.scenario.sections.steps import Query, Step
-from ipchain.search.fuzz.fault_kinds import FaultTargets, fault
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault
 
 _LEADER: Final = TargetRole("leader")
 
 
-def deafness(office: OfficeId, offices: tuple[OfficeId, ...]) -> Partition:
+def build_deaf_partition(office: OfficeId, offices: tuple[OfficeId, ...]) -> Partition:
     """Build a one-way partition in which the office's messages arrive, but it receives none."""
     return Partition(unheard=tuple(peer for peer in offices if peer != office), deaf=(office,))
 
@@ -40,8 +40,8 @@ def with_deaf_office(scenario: Scenario, rng: RandomStream, targets: FaultTarget
     """Let one office receive nothing for several timeouts, at most until the storm ends."""
     start_us = rng.below(scenario.duration_us // 2)
     duration_us = min(targets.pace.timeout_us * rng.between(3, 20), scenario.duration_us - start_us)
-    partition = deafness(rng.choose(targets.offices), targets.offices)
-    return _with_faults(scenario, fault("deaf", "partition", partition, start_us, duration_us))
+    partition = build_deaf_partition(rng.choose(targets.offices), targets.offices)
+    return _with_faults(scenario, build_fault("deaf", "partition", partition, start_us, duration_us))
 
 
 def with_late_replies(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
@@ -53,11 +53,11 @@ def with_late_replies(scenario: Scenario, rng: RandomStream, targets: FaultTarge
     message_faults = []
     for kind in rng.choose((kinds, kinds, kinds[:1])):
         share = Fraction(rng.between(3, 8), 10)
-        message_faults.append(fault(f"late-{kind}", kind, MessageFault(share, spread_us=spread_us), 0, storm_us))
+        message_faults.append(build_fault(f"late-{kind}", kind, MessageFault(share, spread_us=spread_us), 0, storm_us))
 
     office = rng.choose(targets.offices)
     resubmission = Insist((office,), every_us=timeout_us * rng.between(1, 3), elsewhere=rng.happens(1, 2))
-    return _with_faults(scenario, *message_faults, fault("asked-again", "insist", resubmission, 0, storm_us))
+    return _with_faults(scenario, *message_faults, build_fault("asked-again", "insist", resubmission, 0, storm_us))
 
 
 def with_deposed_leaders(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
@@ -75,7 +75,7 @@ def with_deposed_leaders(scenario: Scenario, rng: RandomStream, targets: FaultTa
         if start_us + duration_us >= storm_us:
             break
         kind, details = rng.choose(_LEADER_STALLS)
-        faults.append(fault(f"deposed-{len(faults)}", kind, details, start_us, duration_us))
+        faults.append(build_fault(f"deposed-{len(faults)}", kind, details, start_us, duration_us))
         read_us = start_us + duration_us - rng.between(1, timeout_us)
         for office in targets.offices:
             read = Query(RightId("contested"), office, latest=True)
@@ -124,7 +124,7 @@ def with_calm_network(scenario: Scenario, rng: RandomStream, targets: FaultTarge
     )
     duration_us: Micros = rng.between(start_us // 2, start_us)
     kind, details = rng.choose(outages)
-    return replace(calm_scenario, faults=(fault("away", kind, details, start_us, duration_us),))
+    return replace(calm_scenario, faults=(build_fault("away", kind, details, start_us, duration_us),))
 
 
 def _with_faults(scenario: Scenario, *faults: Fault) -> Scenario:

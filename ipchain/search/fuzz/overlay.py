@@ -11,13 +11,13 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Budget, Scenario
-from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
-from ipchain.search.fuzz.fault_kinds import FaultTargets, fault, relay_trouble, storm
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_relay_fault, draw_storm
 from ipchain.search.fuzz.tuning import Pace
 
-DRAWN: Final = "drawn-"
+DRAWN_FAULT_PREFIX: Final = "drawn-"
 """Id prefix of the added faults."""
 
 _PACE: Final = Pace(50 * MILLISECOND, SECOND, SECOND, 500, tiny=False)
@@ -32,11 +32,11 @@ def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
     rng = RandomStream(seed, "fuzz:overlay")
     until_us = scenario.duration_us
     random_faults: list[Fault] = []
-    for ledger_scenario in ledgers_of(scenario):
+    for ledger_scenario in split_by_ledger(scenario):
         ledger = ledger_scenario.ledger
         offices = tuple(office.code for office in ledger_scenario.offices)
         tolerated = MODELS[ledger_scenario.consensus.model].tolerated(len(ledger_scenario.consensus.members))
-        for new_fault in storm(rng, FaultTargets(offices, tolerated, _PACE), until_us):
+        for new_fault in draw_storm(rng, FaultTargets(offices, tolerated, _PACE), until_us):
             fault_id = f"{ledger}-{new_fault.id}".lstrip("-")
             random_faults.append(replace(new_fault, id=fault_id, ledger=ledger))
 
@@ -44,8 +44,8 @@ def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
         for number in range(rng.below(4)):
             start_us = rng.below(until_us)
             duration_us = 1 + rng.below(min(MINUTE, until_us - start_us))
-            details = relay_trouble(rng, link)
-            random_faults.append(fault(f"{link.id}-relay-{number}", "relay", details, start_us, duration_us))
+            details = draw_relay_fault(rng, link)
+            random_faults.append(build_fault(f"{link.id}-relay-{number}", "relay", details, start_us, duration_us))
 
     return replace(
         scenario,
@@ -53,12 +53,15 @@ def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
         seed=seed,
         budget=Budget(),  # a truncated schedule proves nothing, and the campaign has its own budget
         duration_us=until_us + _CALM_US * (2 if scenario.ledgers else 1),
-        faults=(*scenario.faults, *(replace(new_fault, id=DRAWN + new_fault.id) for new_fault in random_faults)),
+        faults=(
+            *scenario.faults,
+            *(replace(new_fault, id=DRAWN_FAULT_PREFIX + new_fault.id) for new_fault in random_faults),
+        ),
         expect=tuple(filter(_is_invariant, scenario.expect)),
     )
 
 
-def not_judged(scenario: Scenario) -> int:
+def count_dropped_expectations(scenario: Scenario) -> int:
     """Count the scenario's expectations that are dropped under random faults."""
     return sum(not _is_invariant(expectation) for expectation in scenario.expect)
 

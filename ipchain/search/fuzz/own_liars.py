@@ -9,14 +9,14 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
-from ipchain.adversary.by_type import BY_TYPE
+from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import Micros
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Byzantine, Crash, Fault, Partition
-from ipchain.search.fuzz.fault_kinds import FaultTargets, fault
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault
 
 _BEHAVIOUR_ODDS: Final = {"withhold-votes": 7, "equivocate": 4, "no-proof": 4, "false-proof": 6, "campaign-early": 1}
 """How many of eight Byzantine offices have each behaviour. For any other behaviour it is three."""
@@ -25,14 +25,14 @@ _GENERIC_BEHAVIOURS: Final = ("twins", "selective", "censor", "forge", "silent")
 """The behaviours that need no knowledge of message types. One Byzantine office in four has one of them."""
 
 
-def with_own_liars(scenario: Scenario, targets: FaultTargets, storm_us: Micros) -> Scenario:
+def with_custom_protocol_attacks(scenario: Scenario, targets: FaultTargets, storm_us: Micros) -> Scenario:
     """Give the Byzantine offices behaviours that work with any protocol.
 
     In three schedules of four, one-way partitions replace the random faults before `storm_us`.
     """
     rng = RandomStream(scenario.seed, "fuzz:own-liars")
     scenario = with_behaviours(scenario, lambda _old_behaviours: _draw_behaviours(rng))
-    if not byzantine_offices(scenario) or not rng.happens(3, 4):
+    if not find_byzantine_offices(scenario) or not rng.happens(3, 4):
         return scenario
 
     remaining_faults = [
@@ -56,7 +56,7 @@ def with_behaviours(scenario: Scenario, change: Callable[[tuple[str, ...]], tupl
 
 
 def _draw_behaviours(rng: RandomStream) -> tuple[str, ...]:
-    behaviours = [name for name in BY_TYPE if rng.happens(_BEHAVIOUR_ODDS.get(name, 3), 8)]
+    behaviours = [name for name in TYPE_DRIVEN_ATTACKS if rng.happens(_BEHAVIOUR_ODDS.get(name, 3), 8)]
     if not behaviours or rng.happens(1, 4):
         behaviours.append(rng.choose(_GENERIC_BEHAVIOURS))
     return tuple(behaviours)
@@ -70,7 +70,7 @@ def _draw_one_way_partitions(
     In some, the Byzantine offices still hear everybody. Among five or more offices, some periods have two halves
     instead, and only a Byzantine office reaches both.
     """
-    byzantine = byzantine_offices(scenario)
+    byzantine = find_byzantine_offices(scenario)
     timeout_us = targets.pace.timeout_us
     honest = [office for office in targets.offices if office not in byzantine]
     spare_count = len(targets.offices) - MODELS[scenario.consensus.model].quorum(len(targets.offices))
@@ -92,12 +92,14 @@ def _draw_one_way_partitions(
             partition = Partition(unheard=unheard, deaf=tuple(office for office in honest if office not in unheard))
         else:
             partition = Partition(unheard=unheard)
-        faults.append(fault(f"unheard-{len(faults)}", "partition", partition, start_us, duration_us))
+        faults.append(build_fault(f"unheard-{len(faults)}", "partition", partition, start_us, duration_us))
 
         restart_candidates = rng.choose((honest, list(targets.offices)))
         if has_restarts:
             restarting = tuple(office for office in restart_candidates if office not in unheard)
             for at_us in range(start_us, start_us + duration_us - timeout_us, timeout_us):
                 crash_us = at_us + rng.below(timeout_us * 3 // 4)
-                faults.append(fault(f"restart-{len(faults)}", "crash", Crash(restarting), crash_us, timeout_us // 20))
+                faults.append(
+                    build_fault(f"restart-{len(faults)}", "crash", Crash(restarting), crash_us, timeout_us // 20)
+                )
         start_us += duration_us + timeout_us // 4

@@ -37,20 +37,20 @@ from typing import Final, Literal, get_args
 
 from msgspec import structs
 
-from ipchain.adversary.by_type import BY_TYPE
-from ipchain.adversary.catalogue import DECEITS, is_possible_under
+from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, uniform_network
+from ipchain.experiment.generated_scenarios import build_filing_load, build_uniform_network, generate_scenario
 from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights.clauses import EDITION_2026, EDITION_2027, EDITION_2027_02, NEWEST_EDITION
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.completing.guarantees import AUDITED, byzantine_offices
-from ipchain.scenario.data.law_editions import profiles_under
-from ipchain.scenario.data.offices import INVENTED_CODES, OfficeProfile, Party, invented_profile, load_profile
-from ipchain.scenario.loader import complete_steps
+from ipchain.scenario.builder import complete_steps
+from ipchain.scenario.completing.guarantees import MESSAGES_KEEP_RULES, find_byzantine_offices
+from ipchain.scenario.data.law_editions import load_profiles_under
+from ipchain.scenario.data.offices import INVENTED_CODES, OfficeProfile, Party, build_invented_profile, load_profile
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.consensus import RELAY_WINDOW_US
 from ipchain.scenario.sections.expectations import Always, Eventually, Expectation, Outcome
@@ -66,18 +66,31 @@ from ipchain.scenario.sections.faults import (
     Slow,
 )
 from ipchain.scenario.sections.steps import Assign, Extend, Query, Register, Step, StepAction, Verb
-from ipchain.scenario_driver.distributions import exponential, normal, uniform
+from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
 from ipchain.search.fuzz import occasions
-from ipchain.search.fuzz.acts import with_acts
-from ipchain.search.fuzz.fault_kinds import FaultTargets, fault, silences, storm
-from ipchain.search.fuzz.histories import History, histories_of, with_interrupted_changes, with_lost_disk
+from ipchain.search.fuzz.acts import add_random_acts
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_silences, draw_storm
+from ipchain.search.fuzz.histories import History, list_histories, with_interrupted_changes, with_lost_disk
 from ipchain.search.fuzz.leader_changes import with_leader_changes
-from ipchain.search.fuzz.own_liars import with_behaviours, with_own_liars
+from ipchain.search.fuzz.own_liars import with_behaviours, with_custom_protocol_attacks
 from ipchain.search.fuzz.stories import with_story
-from ipchain.search.fuzz.time_bounds import GOES_ON, agrees_us, goes_on_us, settles_us
-from ipchain.search.fuzz.tuning import ModelName, Pace, may_be_away, own_pace, pace, settings, with_other_guards
+from ipchain.search.fuzz.time_bounds import (
+    LATER_FILING_TIMEOUTS,
+    compute_agreement_bound_us,
+    compute_progress_bound_us,
+    compute_recovery_bound_us,
+)
+from ipchain.search.fuzz.tuning import (
+    ModelName,
+    Pace,
+    count_tolerated_outages,
+    draw_pace,
+    draw_protocol_settings,
+    fit_pace_to_model,
+    with_random_raft_guards,
+)
 from ipchain.search.fuzz.votes import (
-    least_members,
+    count_remaining_members,
     with_changing_members,
     with_motions,
     with_non_validators,
@@ -87,7 +100,7 @@ from ipchain.search.fuzz.votes import (
 Draw = Literal[1, 2, 3, 4, 5, 6, "latest"]
 """A version of the generator. The numbered ones are pinned; `latest` may change in any release."""
 
-NEWEST: Final[Draw] = "latest"
+LATEST_DRAW: Final[Draw] = "latest"
 
 
 def is_at_least(draw: Draw, number: int) -> bool:
@@ -95,7 +108,7 @@ def is_at_least(draw: Draw, number: int) -> bool:
     return draw == "latest" or draw >= number
 
 
-def law_of(draw: Draw) -> str:
+def get_law_of_draw(draw: Draw) -> str:
     """Return the edition of the law for schedules with a legal story, changed settings or several ledgers."""
     if draw == "latest":
         return NEWEST_EDITION
@@ -122,52 +135,54 @@ def with_contested_right(scenario: Scenario, rng: RandomStream, until_us: Micros
     offices = tuple(office.code for office in scenario.offices)
     home, *other_offices = rng.sample(offices, len(offices))
     steps = [
-        _step("contested-filing", "register", Register(CONTESTED, Kind.TRADE_MARK, home, _PARTIES[0]), 0),
-        _step("contested-extension", "extend", Extend(CONTESTED, home, tuple(sorted(other_offices))), until_us // 20),
+        _build_step("contested-filing", "register", Register(CONTESTED, Kind.TRADE_MARK, home, _PARTIES[0]), 0),
+        _build_step(
+            "contested-extension", "extend", Extend(CONTESTED, home, tuple(sorted(other_offices))), until_us // 20
+        ),
     ]
     for number in range(rng.between(4, 12)):
         at_us = rng.below(until_us)
         seller, buyer = rng.sample(_PARTIES, 2)
         sale = Assign(CONTESTED, rng.choose(offices), seller, buyer)
-        steps.append(_step(f"contested-sale-{number}", "assign", sale, at_us))
+        steps.append(_build_step(f"contested-sale-{number}", "assign", sale, at_us))
         for turn in range(rng.between(1, 3)):
             at_us += rng.below(until_us // 20)
             read = Query(CONTESTED, rng.choose(offices), latest=True)
-            steps.append(_step(f"contested-look-{number}-{turn}", "query", read, min(at_us, until_us)))
+            steps.append(_build_step(f"contested-look-{number}-{turn}", "query", read, min(at_us, until_us)))
     parties = tuple(Party(party, party.capitalize(), home) for party in _PARTIES)
     return replace(scenario, parties=(*scenario.parties, *parties), steps=(*scenario.steps, *steps))
 
 
-def _step(name: str, verb: Verb, act: StepAction, at_us: Micros) -> Step:
+def _build_step(name: str, verb: Verb, act: StepAction, at_us: Micros) -> Step:
     return Step(name, verb, act, at_us, None, "final", "", "", 0)
 
 
-MOST_WAYS: Final = 3
+MAX_BEHAVIOURS: Final = 3
 """The largest number of behaviours that are drawn for one Byzantine office."""
 
-WHOLE_BLOCKS: Final = 500
+FULL_BLOCK_SIZE: Final = 500
 """The block size from which entries do not queue."""
 
-OUT_OF_THE_CORE: Final = "broken-"
+OUTSIDE_CORE_PREFIX: Final = "broken-"
 """Id prefix of the faults that keep an office out of the core."""
 
-ASKED_OF_CORE: Final = "core-"
+PROBE_PREFIX: Final = "core-"
 """Id prefix of the filings that test the core's liveness."""
 
 
-def sometimes_with_liars(scenario: Scenario, rng: RandomStream, *, always: bool = False) -> Scenario:
+def maybe_with_byzantine_offices(scenario: Scenario, rng: RandomStream, *, always: bool = False) -> Scenario:
     """Add Byzantine offices to one schedule of five, or with `always` to every schedule."""
     if rng.happens(1, 5):
-        return with_liars(scenario, rng)
+        return with_byzantine_offices(scenario, rng)
     return _with_forced_byzantine_offices(scenario, rng) if always else scenario
 
 
 def _with_forced_byzantine_offices(scenario: Scenario, rng: RandomStream) -> Scenario:
     """Add Byzantine offices, and rename the schedule because it now differs from the seed's usual one."""
-    return with_liars(replace(scenario, name=f"{scenario.name}-with-liars"), rng)
+    return with_byzantine_offices(replace(scenario, name=f"{scenario.name}-with-liars"), rng)
 
 
-def with_liars(scenario: Scenario, rng: RandomStream) -> Scenario:
+def with_byzantine_offices(scenario: Scenario, rng: RandomStream) -> Scenario:
     """Add Byzantine offices, unless the protocol tolerates none or the schedule has some.
 
     Offices outside the core are Byzantine from the start until the core has shown progress. If all are in the core, one
@@ -175,26 +190,26 @@ def with_liars(scenario: Scenario, rng: RandomStream) -> Scenario:
     behaviours (`ipchain.adversary`).
     """
     model = scenario.consensus.model
-    if MODELS[model].trust != "may lie" or byzantine_offices(scenario):
+    if MODELS[model].trust != "may lie" or find_byzantine_offices(scenario):
         return scenario
 
-    outages = [fault for fault in scenario.faults if fault.id.startswith(OUT_OF_THE_CORE)]
+    outages = [fault for fault in scenario.faults if fault.id.startswith(OUTSIDE_CORE_PREFIX)]
     if outages:
         replaced_outages = rng.sample(outages, rng.between(1, len(outages)))
         # With small blocks, losing an office in the storm leaves a backlog beyond the time bound.
-        starts_in_storm = scenario.consensus.settings.block_size >= WHOLE_BLOCKS
+        starts_in_storm = scenario.consensus.settings.block_size >= FULL_BLOCK_SIZE
         byzantine_faults = []
         for outage in replaced_outages:
             healed_us = outage.from_us or 0
-            office = OfficeId(outage.id.removeprefix(OUT_OF_THE_CORE))
+            office = OfficeId(outage.id.removeprefix(OUTSIDE_CORE_PREFIX))
             start_us = 0 if starts_in_storm else healed_us
             byzantine_faults.append(_draw_byzantine_fault(rng, model, office, start_us, healed_us + outage.for_us))
         remaining_faults = tuple(fault for fault in scenario.faults if fault not in replaced_outages)
         return replace(scenario, faults=(*remaining_faults, *byzantine_faults))
 
-    if MODELS[model].tolerated(least_members(scenario)) < 1:
+    if MODELS[model].tolerated(count_remaining_members(scenario)) < 1:
         scenario = without_expulsions(scenario)  # too few members would remain to tolerate a Byzantine one
-    probes = [step for step in scenario.steps if isinstance(step.act, Register) and step.id.startswith(ASKED_OF_CORE)]
+    probes = [step for step in scenario.steps if isinstance(step.act, Register) and step.id.startswith(PROBE_PREFIX)]
     probe_offices = {step.act.at_office for step in probes if isinstance(step.act, Register)}
     candidates = [office for office in scenario.consensus.members if office not in probe_offices]
     healed_us = min(step.at_us or 0 for step in probes)
@@ -218,7 +233,7 @@ def _with_false_certificates(scenario: Scenario, rng: RandomStream) -> Scenario:
 
 def _with_changed_messages(scenario: Scenario, rng: RandomStream, *, always: bool) -> Scenario:
     """Add Byzantine offices that also send altered copies of messages, to three more schedules in eight."""
-    byzantine_scenario = with_liars(scenario, rng) if rng.happens(3, 8) else scenario
+    byzantine_scenario = with_byzantine_offices(scenario, rng) if rng.happens(3, 8) else scenario
     # If the steps differ, expulsions were dropped to make room, which is not done for these offices.
     if byzantine_scenario is scenario or byzantine_scenario.steps != scenario.steps:
         return _with_forced_byzantine_offices(scenario, rng) if always else scenario
@@ -231,9 +246,11 @@ def _draw_byzantine_fault(rng: RandomStream, model: str, office: OfficeId, from_
     message_table = MODELS[model].message_table
     later_behaviours = (*_MESSAGE_CHANGES, *_FALSE_CERTIFICATES)
     candidates = [
-        name for name, behaviour in DECEITS.items() if behaviour.fits(message_table) and name not in later_behaviours
+        name
+        for name, behaviour in BYZANTINE_BEHAVIOURS.items()
+        if behaviour.fits(message_table) and name not in later_behaviours
     ]
-    behaviours = rng.sample(candidates, rng.between(1, MOST_WAYS))
+    behaviours = rng.sample(candidates, rng.between(1, MAX_BEHAVIOURS))
     return Fault(f"lies-{office}", "byzantine", Byzantine(office, behaviours), from_us, None, until_us - from_us, "", 0)
 
 
@@ -255,28 +272,28 @@ _RELAY_WINDOWS_US: Final = (0, RELAY_WINDOW_US, 1_000 * MILLISECOND)
 
 def preload(model: str) -> None:
     """Load the tables and laws that some schedules of this model need, so that forked workers inherit them."""
-    for table in (normal, uniform, exponential):
+    for table in (build_normal_table, build_uniform_table, build_exponential_table):
         table()
     if MODELS[model].trust != "may lie":
         for code in _STORY_OFFICES:
-            _office(code, _CITIES[0], NEWEST_EDITION)
+            _load_office(code, _CITIES[0], NEWEST_EDITION)
 
 
-def _office(code: OfficeId, city: OfficeId, law: str) -> OfficeProfile:
+def _load_office(code: OfficeId, city: OfficeId, law: str) -> OfficeProfile:
     """Load a real office, or invent one in this city, and put it under this law."""
-    office = invented_profile(code, f"Place {code}", city) if code in INVENTED_CODES else load_profile(code)
-    return replace(office, legal=profiles_under(law, (code,))[code])
+    office = build_invented_profile(code, f"Place {code}", city) if code in INVENTED_CODES else load_profile(code)
+    return replace(office, legal=load_profiles_under(law, (code,))[code])
 
 
 def _with_offices(scenario: Scenario, codes: tuple[OfficeId, ...], draw: Draw) -> Scenario:
     """Give the schedule these offices, under the draw's law."""
     law = _get_base_law(draw)
-    offices = tuple(_office(code, city, law) for code, city in zip(codes, cycle(_CITIES)))
+    offices = tuple(_load_office(code, city, law) for code, city in zip(codes, cycle(_CITIES)))
     return replace(scenario, law=law, offices=offices)
 
 
-def drawn(
-    model: ModelName, seed: int, *, liars: bool = False, draw: Draw = NEWEST, non_validators: int = 0
+def draw_schedule(
+    model: ModelName, seed: int, *, liars: bool = False, draw: Draw = LATEST_DRAW, non_validators: int = 0
 ) -> Scenario:
     """Draw the schedule of this seed and model. Any integer is a seed. `liars` forces Byzantine offices.
 
@@ -301,37 +318,37 @@ def drawn(
     else:
         offices = INVENTED_CODES[:size]
 
-    timing = own_pace(model, pace(rng))
+    timing = fit_pace_to_model(model, draw_pace(rng))
     if is_custom_bft:
-        timing = structs.replace(timing, block_size=WHOLE_BLOCKS)
-    consensus_settings = settings(model, timing, rng)
+        timing = structs.replace(timing, block_size=FULL_BLOCK_SIZE)
+    consensus_settings = draw_protocol_settings(model, timing, rng)
     fault_targets = FaultTargets(offices, MODELS[model].tolerated(size), timing)
 
     # The storm.
     storm_us, rate = _draw_storm_length_and_load(rng, model, timing, draw, is_custom_bft=is_custom_bft)
     loss = Fraction(rng.choose((0, 0, 0, 1, 3, 8)), 100)
-    network = uniform_network(
+    network = build_uniform_network(
         timing.delay_us,
         jitter_us=timing.delay_us * rng.between(0, 60) // 100,
         shape=rng.choose(("normal", "uniform", "exponential")),
         duplicate=Fraction(rng.choose((0, 0, 5, 20)), 100),
         disk_us=rng.choose((0, 0, 100, 500)),
     )
-    faults = storm(rng, fault_targets, storm_us)
+    faults = draw_storm(rng, fault_targets, storm_us)
     if loss:
-        faults = (*faults, fault("weak-lines", "lose", MessageFault(loss), 0, storm_us))
+        faults = (*faults, build_fault("weak-lines", "lose", MessageFault(loss), 0, storm_us))
     silence_rng = RandomStream(seed, f"fuzz:{model}:silences")
     if silence_rng.happens(1, 8):
-        faults = (*faults, *silences(silence_rng, timing, storm_us))
+        faults = (*faults, *draw_silences(silence_rng, timing, storm_us))
 
-    scenario = generated_scenario(
+    scenario = generate_scenario(
         consensus_settings,
         offices,
         network,
         seed=seed,
         duration_us=storm_us,
         name=f"drawn-{model}-{seed}",
-        load=(filings(rate, offices, 0, storm_us),),
+        load=(build_filing_load(rate, offices, 0, storm_us),),
         faults=faults,
     )
     window_us = 0 if draw == 1 else RandomStream(seed, f"fuzz:{model}:relay").choose(_RELAY_WINDOWS_US)
@@ -348,27 +365,29 @@ def drawn(
     if MODELS[model].confirms and contention_rng.happens(1, 4):
         scenario = with_contested_right(scenario, contention_rng, storm_us)
     if draw == 1:
-        return sometimes_with_liars(
+        return maybe_with_byzantine_offices(
             _with_healing(scenario, model, fault_targets, probe_office), byzantine_rng, always=liars
         )
 
     # Legal acts, and the healing.
     if has_acts:
-        scenario = with_acts(scenario, acts_rng, probe_office)
+        scenario = add_random_acts(scenario, acts_rng, probe_office)
     scenario = _with_occasions(scenario, model, fault_targets, probe_office)
-    if not any(fault.id.startswith(OUT_OF_THE_CORE) for fault in scenario.faults):
+    if not any(fault.id.startswith(OUTSIDE_CORE_PREFIX) for fault in scenario.faults):
         scenario = _with_whole_core(scenario, fault_targets.pace, RandomStream(seed, f"fuzz:{model}:whole"))
     if has_story:
-        outside_core = {fault.id.removeprefix(OUT_OF_THE_CORE) for fault in scenario.faults}
+        outside_core = {fault.id.removeprefix(OUTSIDE_CORE_PREFIX) for fault in scenario.faults}
         core = [office for office in offices if office not in outside_core]
-        scenario = with_story(scenario, story_rng, probe_office, core, law_of(draw), misplaces=is_at_least(draw, 6))
+        scenario = with_story(
+            scenario, story_rng, probe_office, core, get_law_of_draw(draw), misplaces=is_at_least(draw, 6)
+        )
     if draw == "latest":
         # The loader does the same, and a failing schedule must leave the same trace when it is read from its file.
         scenario = replace(scenario, steps=complete_steps(scenario.steps, scenario))
 
     guarantees = ["honest-proofs-hold"]
     if model != "hub":
-        guarantees.append(AUDITED)
+        guarantees.append(MESSAGES_KEEP_RULES)
     if has_acts or has_story:
         guarantees.append("due-dates")
     scenario = replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
@@ -376,14 +395,14 @@ def drawn(
     # Byzantine offices. They may force a leader change, so they rule out a steady leader.
     if _expects_steady_leader(scenario) and not liars:
         return scenario
-    expectations = tuple(expectation for expectation in scenario.expect if expectation.id != STEADY)
+    expectations = tuple(expectation for expectation in scenario.expect if expectation.id != STEADY_LEADER)
     scenario = replace(scenario, expect=expectations)
-    byzantine_scenario = sometimes_with_liars(scenario, byzantine_rng)
+    byzantine_scenario = maybe_with_byzantine_offices(scenario, byzantine_rng)
     if byzantine_scenario is scenario:
         certificate_rng = RandomStream(seed, f"fuzz:{model}:certificates")
         byzantine_scenario = _with_changed_messages(scenario, certificate_rng, always=liars)
     if is_custom_bft:
-        return with_own_liars(byzantine_scenario, fault_targets, storm_us)
+        return with_custom_protocol_attacks(byzantine_scenario, fault_targets, storm_us)
     if is_at_least(draw, 3):
         return _with_false_certificates(byzantine_scenario, RandomStream(seed, f"fuzz:{model}:false"))
     return byzantine_scenario
@@ -435,15 +454,15 @@ def _draw_story_offices(rng: RandomStream, size: int) -> tuple[OfficeId, ...]:
     return tuple(sorted(distinct_codes[:size]))
 
 
-def drawn_story(seed: int, draw: Draw = NEWEST) -> Scenario:
+def draw_story_schedule(seed: int, draw: Draw = LATEST_DRAW) -> Scenario:
     """Draw a schedule with only a legal story: no faults, votes or load, and a hub that orders each entry at once."""
     rng = RandomStream(seed, "fuzz:law")
     size = rng.choose((3, 3, 3, 5, 5, 7))
     offices = _draw_story_offices(rng, size) if rng.happens(3, 4) else INVENTED_CODES[:size]
-    scenario = generated_scenario(
+    scenario = generate_scenario(
         HubSettings(block_interval_us=0),
         offices,
-        uniform_network(MILLISECOND),
+        build_uniform_network(MILLISECOND),
         seed=seed,
         duration_us=10 * SECOND,
         name=f"drawn-law-{seed}",
@@ -451,10 +470,12 @@ def drawn_story(seed: int, draw: Draw = NEWEST) -> Scenario:
     )
     consensus = replace(scenario.consensus, relay_window_us=0)
     scenario = replace(_with_offices(scenario, offices, draw), consensus=consensus)
-    return with_story(scenario, rng, rng.choose(offices), offices, law_of(draw), misplaces=is_at_least(draw, 6))
+    return with_story(
+        scenario, rng, rng.choose(offices), offices, get_law_of_draw(draw), misplaces=is_at_least(draw, 6)
+    )
 
 
-def sometimes_with_non_validators(model: ModelName, seed: int, *, liars: bool, draw: Draw) -> Scenario | None:
+def maybe_draw_non_validator_schedule(model: ModelName, seed: int, *, liars: bool, draw: Draw) -> Scenario | None:
     """Draw a schedule with members that are not validators for one seed in five (since draw 5), else return None.
 
     Where a validator is Byzantine, one of these members may be too. There is no such schedule for a user's protocol,
@@ -464,53 +485,55 @@ def sometimes_with_non_validators(model: ModelName, seed: int, *, liars: bool, d
     if model == "hub" or model not in get_args(ModelName) or not rng.happens(1, 5):
         return None
 
-    scenario = drawn(model, seed, liars=liars, draw=draw, non_validators=rng.between(1, 3))
-    byzantine = byzantine_offices(scenario)
+    scenario = draw_schedule(model, seed, liars=liars, draw=draw, non_validators=rng.between(1, 3))
+    byzantine = find_byzantine_offices(scenario)
     office = rng.choose(scenario.governance.constitution.non_validators)
-    probe = next(step for step in scenario.steps if step.id.startswith(ASKED_OF_CORE))
+    probe = next(step for step in scenario.steps if step.id.startswith(PROBE_PREFIX))
     assert isinstance(probe.act, Register)
     if not byzantine or office in {*byzantine, probe.act.at_office}:
         return scenario
     return replace(scenario, faults=(*scenario.faults, _draw_byzantine_fault(rng, model, office, 0, probe.at_us or 0)))
 
 
-def sometimes_with_history(model: ModelName, seed: int, *, liars: bool, draw: Draw = NEWEST) -> Scenario | None:
+def maybe_draw_history_schedule(
+    model: ModelName, seed: int, *, liars: bool, draw: Draw = LATEST_DRAW
+) -> Scenario | None:
     """Draw a schedule with one of the `histories` for one seed in ten (since draw 3), else return None.
 
     With `liars`, only a user's protocol gets one.
     """
-    if not RandomStream(seed, f"fuzz:{model}:has-history").happens(1, 10) or not histories_of(model):
+    if not RandomStream(seed, f"fuzz:{model}:has-history").happens(1, 10) or not list_histories(model):
         return None
     if liars and model in get_args(ModelName):
         return None
-    scenario = drawn_history(model, seed, draw)
+    scenario = draw_history_schedule(model, seed, draw)
     if not liars:
         return scenario
 
     rng = RandomStream(seed, f"fuzz:{model}:history-liar")
     office = rng.choose(scenario.consensus.members[1:])
     # With a single behaviour, the office often takes part in every step, as the history needs.
-    behaviours = (rng.choose(tuple(BY_TYPE)),)
-    healed_us = next(step.at_us for step in scenario.steps if step.id.startswith(ASKED_OF_CORE)) or 0
-    byzantine_fault = fault(f"lies-{office}", "byzantine", Byzantine(office, behaviours), 0, healed_us)
+    behaviours = (rng.choose(tuple(TYPE_DRIVEN_ATTACKS)),)
+    healed_us = next(step.at_us for step in scenario.steps if step.id.startswith(PROBE_PREFIX)) or 0
+    byzantine_fault = build_fault(f"lies-{office}", "byzantine", Byzantine(office, behaviours), 0, healed_us)
     return replace(scenario, name=f"{scenario.name}-with-liars", faults=(*scenario.faults, byzantine_fault))
 
 
-def drawn_history(model: ModelName, seed: int, draw: Draw = NEWEST) -> Scenario:
+def draw_history_schedule(model: ModelName, seed: int, draw: Draw = LATEST_DRAW) -> Scenario:
     """Draw a schedule with one of the `histories` in place of the storm. All offices recover."""
     rng = RandomStream(seed, f"fuzz:{model}:history")
-    history = rng.choose(histories_of(model))
+    history = rng.choose(list_histories(model))
     extra_offices = rng.choose((1, 2) if history is with_interrupted_changes else (0, 0, 0, 1))
     return _build_history_schedule(model, seed, rng, history, extra_offices, draw)
 
 
-def sometimes_with_leader_changes(model: ModelName, seed: int, draw: Draw = NEWEST) -> Scenario | None:
+def maybe_draw_leader_change_schedule(model: ModelName, seed: int, draw: Draw = LATEST_DRAW) -> Scenario | None:
     """Draw a schedule with `leader_changes` for one seed in five (since draw 6), else return None.
 
     Where no other history fits the protocol, every second seed has one.
     """
     rng = RandomStream(seed, f"fuzz:{model}:leader-changes")
-    if model == "hub" or not rng.happens(1, 5 if histories_of(model) else 2):
+    if model == "hub" or not rng.happens(1, 5 if list_histories(model) else 2):
         return None
     extra_offices = rng.choose((0, 0, 0, 0, 1, 2, 2) if MODELS[model].smallest < 4 else (0, 0, 0, 1))
     return _build_history_schedule(model, seed, rng, with_leader_changes, extra_offices, draw)
@@ -521,11 +544,11 @@ def _build_history_schedule(
 ) -> Scenario:
     """Build a consortium of the smallest size plus `extra_offices`, apply the history, and heal it."""
     offices = INVENTED_CODES[: max(3, MODELS[model].smallest) + extra_offices]
-    timing = own_pace(model, structs.replace(pace(rng), block_interval_us=0, block_size=WHOLE_BLOCKS))
-    scenario = generated_scenario(
-        settings(model, timing, rng),
+    timing = fit_pace_to_model(model, structs.replace(draw_pace(rng), block_interval_us=0, block_size=FULL_BLOCK_SIZE))
+    scenario = generate_scenario(
+        draw_protocol_settings(model, timing, rng),
         offices,
-        uniform_network(timing.delay_us),
+        build_uniform_network(timing.delay_us),
         seed=seed,
         duration_us=0,
         name=f"drawn-{model}-{seed}",
@@ -540,15 +563,15 @@ def _build_history_schedule(
     scenario = history(scenario, rng, targets)
     has_bare_quorum = history is with_leader_changes and rng.happens(3, 4)
     scenario = _with_healing(scenario, model, targets, offices[0], recover="fewest" if has_bare_quorum else "all")
-    guarantees = () if history is with_lost_disk else ("honest-proofs-hold", AUDITED)
+    guarantees = () if history is with_lost_disk else ("honest-proofs-hold", MESSAGES_KEEP_RULES)
     return replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
 
 
-STEADY: Final = "steady-leader"
+STEADY_LEADER: Final = "steady-leader"
 
 
 def _expects_steady_leader(scenario: Scenario) -> bool:
-    return any(expectation.id == STEADY for expectation in scenario.expect)
+    return any(expectation.id == STEADY_LEADER for expectation in scenario.expect)
 
 
 def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets, probe_office: OfficeId) -> Scenario:
@@ -578,9 +601,11 @@ def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets,
     healed_scenario = _with_healing(scenario, model, targets, probe_office)
     faults = []
     for old_fault in healed_scenario.faults:
-        if old_fault.id.startswith(OUT_OF_THE_CORE) and rng.happens(1, 4):
-            office = OfficeId(old_fault.id.removeprefix(OUT_OF_THE_CORE))
-            faults.append(replace(old_fault, kind="partition", what=occasions.deafness(office, targets.offices)))
+        if old_fault.id.startswith(OUTSIDE_CORE_PREFIX) and rng.happens(1, 4):
+            office = OfficeId(old_fault.id.removeprefix(OUTSIDE_CORE_PREFIX))
+            faults.append(
+                replace(old_fault, kind="partition", what=occasions.build_deaf_partition(office, targets.offices))
+            )
         else:
             faults.append(old_fault)
     return replace(healed_scenario, faults=tuple(faults))
@@ -601,7 +626,7 @@ def _with_whole_core(scenario: Scenario, timing: Pace, rng: RandomStream) -> Sce
         # A storm would soon replace a leader that such a failure has left stuck.
         has_occasion = any(fault.id.startswith(("deposed-", "late-")) for fault in scenario.faults)
         remaining_faults = scenario.faults if rng.happens(1, 2) or has_occasion else ()
-        faults = (*remaining_faults, fault("first-leader", "lose", message_loss, 0, storm_us))
+        faults = (*remaining_faults, build_fault("first-leader", "lose", message_loss, 0, storm_us))
         scenario = replace(scenario, consensus=replace(consensus, settings=settings), faults=faults)
     if not MODELS[consensus.model].confirms:
         return scenario
@@ -610,9 +635,9 @@ def _with_whole_core(scenario: Scenario, timing: Pace, rng: RandomStream) -> Sce
     at_us = next(step.at_us for step in scenario.steps if step.id == "core-goes-on") or 0
     expectation = Expectation(
         "core-answers", "outcome", Outcome("core-read", "answered"), "must", "", "", "", 0,
-        within_us=GOES_ON * timing.timeout_us,
+        within_us=LATER_FILING_TIMEOUTS * timing.timeout_us,
     )  # fmt: skip
-    steps = (*scenario.steps, _step("core-read", "query", read, at_us))
+    steps = (*scenario.steps, _build_step("core-read", "query", read, at_us))
     return replace(scenario, steps=steps, expect=(*scenario.expect, expectation))
 
 
@@ -622,7 +647,7 @@ def _with_steady_leader(
     """Heal every office, and expect the leader to stay: throughout, or after a storm once the backlog is gone."""
     healed_scenario = _with_healing(scenario, model, targets, probe_office, recover="all")
     has_storm = len(scenario.faults) > 1
-    steady_leader = replace(_expect_always(STEADY), after="core-goes-on" if has_storm else None)
+    steady_leader = replace(_expect_always(STEADY_LEADER), after="core-goes-on" if has_storm else None)
     last_us = healed_scenario.steps[-1].at_us or 0
     load = replace(scenario.load[0], id="calm", from_us=last_us, until_us=last_us + 10 * targets.pace.timeout_us)
     return replace(
@@ -663,10 +688,10 @@ def _with_healing(
 
     # The first probe is filed just after the healing, so that the relay message is not lost.
     first_us = healed_us + MILLISECOND
-    settled_us = first_us + settles_us(scenario, timing, outage_details)
-    core_until_us = settled_us + goes_on_us(consensus_settings, timing, outage_details)
+    settled_us = first_us + compute_recovery_bound_us(scenario, timing, outage_details)
+    core_until_us = settled_us + compute_progress_bound_us(consensus_settings, timing, outage_details)
     faults = tuple(
-        fault(f"broken-{office}", kind, details, healed_us, core_until_us - healed_us)
+        build_fault(f"broken-{office}", kind, details, healed_us, core_until_us - healed_us)
         for office, (kind, details) in outages.items()
     )
     first_probe = _build_filing("core-settles", probe_office, first_us)
@@ -678,12 +703,12 @@ def _with_healing(
 
     end_us = core_until_us
     if rng.happens(1, 5):
-        within_us = agrees_us(scenario, timing)
+        within_us = compute_agreement_bound_us(scenario, timing)
         end_us += within_us
         expectations.append(_expect_agreement(within_us))
     if not outages:
         guard_rng = RandomStream(scenario.seed, f"fuzz:{model}:guards")
-        consensus_settings = with_other_guards(consensus_settings, guard_rng)
+        consensus_settings = with_random_raft_guards(consensus_settings, guard_rng)
     return replace(
         scenario,
         consensus=replace(scenario.consensus, settings=consensus_settings),
@@ -711,7 +736,7 @@ def _draw_outages(
         max_faulty = len(offices) - 1 - MODELS[model].restart_quorum(len(offices))
     else:
         always_in_core = {probe_office}
-        max_faulty = may_be_away(scenario.consensus.settings, model, least_members(scenario))
+        max_faulty = count_tolerated_outages(scenario.consensus.settings, model, count_remaining_members(scenario))
     candidates = tuple(office for office in offices if office not in always_in_core)
 
     if recover == "all":

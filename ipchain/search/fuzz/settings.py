@@ -16,7 +16,7 @@ from typing import Final
 from msgspec import structs
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, uniform_network
+from ipchain.experiment.generated_scenarios import build_filing_load, build_uniform_network, generate_scenario
 from ipchain.governance.motions import AdmitOffice, Content, SuspendOffice, Upgrade
 from ipchain.governance.settings import Emergency, LedgerSettings, SettingsChange
 from ipchain.governance.tally import Choice
@@ -24,33 +24,34 @@ from ipchain.names import SECOND, Micros, OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.data.law_editions import profiles_under
-from ipchain.scenario.data.offices import INVENTED_CODES, Party, invented_profile
+from ipchain.scenario.data.law_editions import load_profiles_under
+from ipchain.scenario.data.offices import INVENTED_CODES, Party, build_invented_profile
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, Always, Expectation, Outcome
+from ipchain.scenario.sections.expectations import Always, Expectation, Outcome
 from ipchain.scenario.sections.faults import Crash, Fault, Partition, Pause
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
 from ipchain.scenario.sections.steps import Refound, Register, RotateKey, Step, StepAction, UpgradeOffice
-from ipchain.search.fuzz.fault_kinds import FaultTargets, fault, storm
-from ipchain.search.fuzz.time_bounds import agrees_us
-from ipchain.search.fuzz.tuning import ModelName, Pace, own_pace, pace, settings
-from ipchain.search.fuzz.votes import ballots, proposal
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_storm
+from ipchain.search.fuzz.time_bounds import compute_agreement_bound_us
+from ipchain.search.fuzz.tuning import ModelName, Pace, draw_pace, draw_protocol_settings, fit_pace_to_model
+from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
 
-WORKS: Final = "new-ledger-works"
+NEW_LEDGER_WORKS: Final = "new-ledger-works"
 """The id of the check that a refounded ledger enters a filing. It presumes the drawn faults."""
 
 _OWNER: Final = PartyId("ann")
 
 
-def sometimes_with_settings(model: ModelName, seed: int, law: str = EDITION_2027) -> Scenario | None:
+def maybe_draw_settings_schedule(model: ModelName, seed: int, law: str = EDITION_2027) -> Scenario | None:
     """Draw a schedule of this module for one seed in twelve (since draw 3), else return None."""
     rng = RandomStream(seed, f"fuzz:{model}:changes")
     if not rng.happens(1, 12):
         return None
-    generate = rng.choose((drawn_settings, drawn_emergency))
+    generate = rng.choose((draw_settings_schedule, draw_emergency_schedule))
     return generate(model, seed, law)
 
 
-def drawn_settings(model: ModelName, seed: int, law: str = EDITION_2027) -> Scenario:
+def draw_settings_schedule(model: ModelName, seed: int, law: str = EDITION_2027) -> Scenario:
     """Draw a schedule in which motions change the endorsements of filings and the schema, and offices upgrade late."""
     rng = RandomStream(seed, f"fuzz:{model}:settings")
     scenario, timing = _draw_consortium(model, seed, law, rng)
@@ -60,14 +61,14 @@ def drawn_settings(model: ModelName, seed: int, law: str = EDITION_2027) -> Scen
     steps: list[Step] = []
     for number in range(rng.between(1, 4)):
         content = _draw_settings_motion(rng, offices)
-        steps += _adopted(f"setting-{number}", content, offices, rng.below(storm_us // 2), timing)
+        steps += _build_adopted_motion(f"setting-{number}", content, offices, rng.below(storm_us // 2), timing)
     for office in rng.sample(offices, rng.between(1, len(offices))):
         early_us, late_us = sorted(rng.below(storm_us) for _ in range(2))
         upgrades = ((2, early_us), (3, late_us)) if rng.happens(3, 4) else ((3, late_us),)
         for schema, at_us in upgrades:
-            steps.append(_step(f"upgrade-{office}-{schema}", "upgrade", UpgradeOffice(office, schema), at_us))
+            steps.append(_build_step(f"upgrade-{office}-{schema}", "upgrade", UpgradeOffice(office, schema), at_us))
     if rng.happens(1, 4):
-        steps.append(_step("new-key", "rotate-key", RotateKey(rng.choose(offices)), rng.below(storm_us)))
+        steps.append(_build_step("new-key", "rotate-key", RotateKey(rng.choose(offices)), rng.below(storm_us)))
 
     endorse = (("register", rng.between(2, len(offices))),) if rng.happens(1, 2) else ()
     scenario = replace(
@@ -80,7 +81,7 @@ def drawn_settings(model: ModelName, seed: int, law: str = EDITION_2027) -> Scen
     if not rng.happens(1, 5):
         return scenario
 
-    within_us = agrees_us(scenario, timing)
+    within_us = compute_agreement_bound_us(scenario, timing)
     agreement = Expectation(
         "all-agree", "always", Always(AGREE_AFTER_FAULTS), "must", "", "", "", 0, within_us=within_us
     )
@@ -97,7 +98,7 @@ def _draw_settings_motion(rng: RandomStream, offices: tuple[OfficeId, ...]) -> C
     return SuspendOffice(rng.choose(offices)) if rng.happens(1, 8) else change
 
 
-def drawn_emergency(model: ModelName, seed: int, law: str = EDITION_2027) -> Scenario:
+def draw_emergency_schedule(model: ModelName, seed: int, law: str = EDITION_2027) -> Scenario:
     """Draw a schedule in which offices fail and the others use the emergency clause. Mostly no quorum is left."""
     rng = RandomStream(seed, f"fuzz:{model}:emergency")
     scenario, timing = _draw_consortium(model, seed, law, rng)
@@ -120,7 +121,7 @@ def drawn_emergency(model: ModelName, seed: int, law: str = EDITION_2027) -> Sce
     clause = Emergency(tuple(sorted(signers)), waiting_period_us, threshold)
 
     def refound(name: str, group: tuple[OfficeId, ...], at_us: Micros) -> Step:
-        return _step(name, "refound", Refound(rng.choose(group), group), at_us)
+        return _build_step(name, "refound", Refound(rng.choose(group), group), at_us)
 
     steps = [refound("refound", present, refound_us)]
     if rng.happens(1, 2):
@@ -131,16 +132,20 @@ def drawn_emergency(model: ModelName, seed: int, law: str = EDITION_2027) -> Sce
     is_uncomplicated = has_reachable_threshold and return_us == end_us
     if rng.happens(1, 4):  # the absent offices fall apart too, and some of them refound
         second_group = tuple(sorted(rng.sample(absent, rng.between(1, len(absent)))))
-        faults.append(fault("apart", "partition", _cut(second_group, offices), failure_us, end_us - failure_us))
+        faults.append(
+            build_fault("apart", "partition", _partition_off(second_group, offices), failure_us, end_us - failure_us)
+        )
         second_refound_us = rng.between(refound_us - 4 * timeout_us, refound_us + 8 * timeout_us)
         steps.append(refound("refound-others", second_group, second_refound_us))
     if rng.happens(1, 4):
         readmission = AdmitOffice(rng.choose(absent))
-        steps += _adopted("readmission", readmission, present, refound_us + rng.between(2, 6) * timeout_us, timing)
+        steps += _build_adopted_motion(
+            "readmission", readmission, present, refound_us + rng.between(2, 6) * timeout_us, timing
+        )
         is_uncomplicated = False
     elif len(present) > 1 and rng.happens(1, 4):  # the new members lose their quorum again
         crash_us = refound_us + 4 * timeout_us
-        faults.append(fault("again", "crash", Crash(present[1:]), crash_us, end_us - crash_us))
+        faults.append(build_fault("again", "crash", Crash(present[1:]), crash_us, end_us - crash_us))
         steps.append(refound("refound-again", present[:1], refound_us + waiting_period_us + 6 * timeout_us))
         is_uncomplicated = False
     if rng.happens(1, 4):
@@ -148,13 +153,15 @@ def drawn_emergency(model: ModelName, seed: int, law: str = EDITION_2027) -> Sce
         is_uncomplicated = False
 
     filing = Register(RightId("goes-on"), Kind.DESIGN, present[0], _OWNER)
-    steps.append(_step("goes-on", "register", filing, refound_us + 1))
+    steps.append(_build_step("goes-on", "register", filing, refound_us + 1))
     expectations = [
         Expectation(guarantee, "always", Always(guarantee), "should", "", "", "", 0)
         for guarantee in ("same-ledger", "nothing-lost")
     ]
     if is_uncomplicated and not _keeps_quorum(model, offices, present):
-        expectations.append(Expectation(WORKS, "outcome", Outcome("goes-on", "final"), "must", "", "", "", 0))
+        expectations.append(
+            Expectation(NEW_LEDGER_WORKS, "outcome", Outcome("goes-on", "final"), "must", "", "", "", 0)
+        )
     return replace(
         _with_load(scenario, timing, end_us - 8 * timeout_us),
         governance=replace(scenario.governance, settings=LedgerSettings(emergency=clause)),
@@ -167,17 +174,18 @@ def drawn_emergency(model: ModelName, seed: int, law: str = EDITION_2027) -> Sce
 
 def _draw_consortium(model: ModelName, seed: int, law: str, rng: RandomStream) -> tuple[Scenario, Pace]:
     offices = INVENTED_CODES[: max(MODELS[model].smallest, rng.choose((3, 4, 5, 5)))]
-    timing = structs.replace(own_pace(model, pace(rng)), block_size=500)
-    network = uniform_network(
+    timing = structs.replace(fit_pace_to_model(model, draw_pace(rng)), block_size=500)
+    network = build_uniform_network(
         timing.delay_us, jitter_us=timing.delay_us * rng.between(0, 60) // 100, disk_us=rng.choose((0, 0, 500))
     )
-    consensus_settings = settings(model, timing, rng)
-    scenario = generated_scenario(
+    consensus_settings = draw_protocol_settings(model, timing, rng)
+    scenario = generate_scenario(
         consensus_settings, offices, network, seed=seed, duration_us=0, name=f"drawn-{model}-{seed}"
     )
-    legal_profiles = profiles_under(law, offices)
+    legal_profiles = load_profiles_under(law, offices)
     profiles = tuple(
-        replace(invented_profile(code, f"Place {code}", OfficeId("EM")), legal=legal_profiles[code]) for code in offices
+        replace(build_invented_profile(code, f"Place {code}", OfficeId("EM")), legal=legal_profiles[code])
+        for code in offices
     )
     return replace(scenario, law=law, offices=profiles, parties=(Party(_OWNER, "Ann", offices[0]),)), timing
 
@@ -185,13 +193,13 @@ def _draw_consortium(model: ModelName, seed: int, law: str, rng: RandomStream) -
 def _with_load(scenario: Scenario, timing: Pace, until_us: Micros) -> Scenario:
     """Add a load of about one filing per two timeouts."""
     rate = Fraction(max(1, SECOND // (2 * timing.timeout_us)))
-    return replace(scenario, load=(filings(rate, scenario.consensus.members, 0, until_us),))
+    return replace(scenario, load=(build_filing_load(rate, scenario.consensus.members, 0, until_us),))
 
 
 def _draw_faults(
     model: ModelName, rng: RandomStream, offices: tuple[OfficeId, ...], timing: Pace, until_us: Micros
 ) -> tuple[Fault, ...]:
-    return storm(rng, FaultTargets(offices, MODELS[model].tolerated(len(offices)), timing), until_us)
+    return draw_storm(rng, FaultTargets(offices, MODELS[model].tolerated(len(offices)), timing), until_us)
 
 
 def _keeps_quorum(model: ModelName, offices: tuple[OfficeId, ...], present: tuple[OfficeId, ...]) -> bool:
@@ -221,31 +229,33 @@ def _draw_absence_faults(
     timeout_us: Micros,
 ) -> list[Fault]:
     """Draw how the absent offices fail. If they are partitioned before they crash, final entries may be lost."""
-    partition = _cut(absent, (*absent, *present))
+    partition = _partition_off(absent, (*absent, *present))
     roll = rng.below(8)
     if roll < 3:
-        return [fault("absent", "partition", partition, from_us, until_us - from_us)]
+        return [build_fault("absent", "partition", partition, from_us, until_us - from_us)]
     if roll < 5:
-        return [fault("absent", "crash", Crash(absent), from_us, until_us - from_us)]
+        return [build_fault("absent", "crash", Crash(absent), from_us, until_us - from_us)]
     if roll < 6:
-        return [fault("absent", "pause", Pause(absent), from_us, until_us - from_us)]
+        return [build_fault("absent", "pause", Pause(absent), from_us, until_us - from_us)]
     crash_us = min(from_us + rng.between(timeout_us, 6 * timeout_us), until_us - 1)
     return [
-        fault("cut-off", "partition", partition, from_us, crash_us - from_us + 1),
-        fault("absent", "crash", Crash(absent), crash_us, until_us - crash_us),
+        build_fault("cut-off", "partition", partition, from_us, crash_us - from_us + 1),
+        build_fault("absent", "crash", Crash(absent), crash_us, until_us - crash_us),
     ]
 
 
-def _cut(group: tuple[OfficeId, ...], offices: tuple[OfficeId, ...]) -> Partition:
+def _partition_off(group: tuple[OfficeId, ...], offices: tuple[OfficeId, ...]) -> Partition:
     return Partition(groups=(group, tuple(office for office in offices if office not in group)))
 
 
-def _adopted(name: str, content: Content, voters: tuple[OfficeId, ...], at_us: Micros, timing: Pace) -> list[Step]:
+def _build_adopted_motion(
+    name: str, content: Content, voters: tuple[OfficeId, ...], at_us: Micros, timing: Pace
+) -> list[Step]:
     """Build the steps of a motion for which every voter votes yes."""
     yes_votes: tuple[tuple[OfficeId, Choice], ...] = tuple((office, "yes") for office in voters)
-    ballot_step = ballots(f"{name}-ballots", name, yes_votes, at_us + 2 * timing.timeout_us)
-    return [proposal(name, voters[0], content, at_us, 20 * timing.timeout_us), ballot_step]
+    ballot_step = build_vote_step(f"{name}-ballots", name, yes_votes, at_us + 2 * timing.timeout_us)
+    return [build_proposal_step(name, voters[0], content, at_us, 20 * timing.timeout_us), ballot_step]
 
 
-def _step(name: str, verb: str, act: StepAction, at_us: Micros) -> Step:
+def _build_step(name: str, verb: str, act: StepAction, at_us: Micros) -> Step:
     return Step(name, verb, act, at_us, None, "final", "", "", 0)

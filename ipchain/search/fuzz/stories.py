@@ -18,7 +18,7 @@ from typing import Final, TypeVar
 
 from msgspec.structs import replace as with_fields
 
-from ipchain.identity.confidential import stand_in
+from ipchain.identity.confidential import make_placeholder_text
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights import clauses, periods, restoration
@@ -30,19 +30,19 @@ from ipchain.rights.legal_profile import DatedBy, Kind, LegalProfile, Term
 from ipchain.rights.lifecycle import State
 from ipchain.rights.parts import ADVERTISE, GRANT, RegisterPart
 from ipchain.rights.right import Right
-from ipchain.rights.settling import protected_on
-from ipchain.scenario.data.law_editions import non_members, profiles_under
+from ipchain.rights.settling import find_first_protected_day
+from ipchain.scenario.data.law_editions import find_treaty_non_members, load_profiles_under
 from ipchain.scenario.data.offices import Party
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections import steps
-from ipchain.scenario.sections.steps import WORDS, Step, with_played_duties, with_stated_facts
+from ipchain.scenario.sections.steps import STEP_VERBS, Step, add_stated_facts, add_tracked_duties
 from ipchain.scenario.sections.steps.duties import Royalty
 from ipchain.scenario.yaml.money import Money
-from ipchain.search.fuzz.alone import RegistersAlone
+from ipchain.search.fuzz.alone import StandaloneRegisters
 
 Item = TypeVar("Item")
-Told = steps.RightAct | steps.Certify | steps.Verify | steps.Disclose | steps.Prove | steps.Jump
-Ask = Callable[[], None]
+StoryAct = steps.RightAct | steps.Certify | steps.Verify | steps.Disclose | steps.Prove | steps.Jump
+AddAct = Callable[[], None]
 """A method of the story that adds an act."""
 
 _PARTIES: Final = tuple(map(PartyId, ("holder", "buyer", "licensee", "rival", "bank")))
@@ -81,13 +81,13 @@ def with_story(
     Only the offices of the `core`, which recover from the random faults, act in it.
     """
     start = rng.choose(_EDGE_CASE_STARTS) if rng.happens(1, 3) else date(2026, 1, 1) + rng.below(730) * _DAY
-    profiles = profiles_under(law, (office.code for office in scenario.offices))
+    profiles = load_profiles_under(law, (office.code for office in scenario.offices))
     dated_by = rng.choose(_DATED_BY)
     if clauses.TRANSITIONAL_LAW.is_in(law) and rng.happens(1, 3):
         start = _draw_day_before_reform(profiles[home], start, rng)
 
     party_homes = dict.fromkeys(_PARTIES, home)
-    non_member_homes = sorted(non_members(profiles[home]))
+    non_member_homes = sorted(find_treaty_non_members(profiles[home]))
     if non_member_homes and rng.happens(1, 2):
         party_homes |= {party: rng.choose(non_member_homes) for party in rng.sample(_PARTIES, 2)}
     parties = (*scenario.parties, *(Party(party, party.capitalize(), party_homes[party]) for party in _PARTIES))
@@ -133,7 +133,7 @@ class _Story:
     """The steps drawn so far, and the registers after them. The next act concerns `_right_id` at `_office`."""
 
     def __init__(self, scenario: Scenario, rng: RandomStream, home: OfficeId, core: Sequence[OfficeId]) -> None:
-        self._executor = RegistersAlone(scenario, core)
+        self._executor = StandaloneRegisters(scenario, core)
         self._laws = self._executor.laws
         self._registers = self._executor.registers
         self._rng = rng
@@ -146,7 +146,7 @@ class _Story:
         """It issues the certificates, because it stays a member and is never Byzantine."""
 
         self._edition = scenario.law
-        non_member_homes = non_members(self._laws[home].profile)
+        non_member_homes = find_treaty_non_members(self._laws[home].profile)
         self._outsiders = {party.id: party.home for party in scenario.parties if party.home in non_member_homes}
         self._has_stated_days = clauses.STATED_DAYS.is_in(self._edition) and rng.happens(1, 2)
         """Whether offices may publish and grant in steps of their own."""
@@ -202,9 +202,9 @@ class _Story:
         for certificate in self._certificates[:3]:
             self._add_step("verify", steps.Verify(certificate, self._office))
 
-    def _draw_favoured_acts(self) -> Sequence[Ask]:
+    def _draw_favoured_acts(self) -> Sequence[AddAct]:
         """Draw the acts of this story. Each is listed 0, 1 or 6 times, which is its weight."""
-        common_acts: tuple[Ask, ...] = (
+        common_acts: tuple[AddAct, ...] = (
             self._assign, self._sell_twice, self._license, self._license, self._pledge, self._seize, self._discharge,
             self._freeze, self._surrender, self._challenge, self._use, self._examine, self._file, self._extend,
             self._certify, self._maintain,
@@ -341,11 +341,11 @@ class _Story:
             office, other_office = rng.sample(offices, 2)
             self._add_series_with_misplaced_act(series, office, other_office)
 
-    def _draw_series(self, *, is_mark: bool, has_fees: bool) -> Sequence[Ask]:
+    def _draw_series(self, *, is_mark: bool, has_fees: bool) -> Sequence[AddAct]:
         """Draw a series of acts, each of which depends on those before it."""
         rng = self._rng
         dealing = rng.choose((self._assign, self._license, self._pledge, self._surrender))
-        candidates: list[Sequence[Ask]] = [
+        candidates: list[Sequence[AddAct]] = [
             (rng.choose((self._assign, self._sell)), dealing),
             (self._pledge, self._sell, dealing),
             (self._license, rng.choose((self._use, self._license)), dealing),
@@ -361,7 +361,9 @@ class _Story:
             candidates += [fee_series] * 3
         return rng.choose(candidates)
 
-    def _add_series_with_misplaced_act(self, series: Sequence[Ask], office: OfficeId, other_office: OfficeId) -> None:
+    def _add_series_with_misplaced_act(
+        self, series: Sequence[AddAct], office: OfficeId, other_office: OfficeId
+    ) -> None:
         """Add the acts at `office`. One comes at the other office instead, at both, or from a party without title."""
         misplaced_index = self._rng.below(len(series))
         drawn_mistake = self._rng.choose(("other-office", "other-office", "both", "non-owner", "non-owner"))
@@ -403,7 +405,7 @@ class _Story:
         """Add the steps that are still awaited, and return all, completed as the loader of a file would."""
         while self._awaited_steps:
             self._add_awaited_step()
-        return with_stated_facts(with_played_duties(self._steps), self._edition, self._outsiders)
+        return add_stated_facts(add_tracked_duties(self._steps), self._edition, self._outsiders)
 
     # ---- deposits --------------------------------------------------------------------------------
 
@@ -414,7 +416,7 @@ class _Story:
         erase_after = rng.choose((None, *_DEPOSIT_TERMS))
         code = rng.choose(("", "", "open"))
         return steps.Confidential(
-            readers, stand_in(1), is_deposit=True, code=code, release=release, erase_after=erase_after
+            readers, make_placeholder_text(1), is_deposit=True, code=code, release=release, erase_after=erase_after
         )
 
     def _deposit(self) -> None:
@@ -590,7 +592,7 @@ class _Story:
         nearest_deadlines = deadlines[: rng.choose((1, 2, 4, 8))]
         self._act_around(*rng.choose(nearest_deadlines))
 
-    def _act_around(self, nominal_day: date, add_act: Ask) -> None:
+    def _act_around(self, nominal_day: date, add_act: AddAct) -> None:
         """Add an act on the last day of a period, after it, or later with an earlier date of receipt.
 
         `nominal_day` is the last day before closing days move it.
@@ -615,7 +617,7 @@ class _Story:
             self._received_on = min(self._today, last_day + rng.choose((0, 0, 1)) * _DAY)
             add_act()
 
-    def _list_deadlines(self) -> Iterator[tuple[date, Ask]]:
+    def _list_deadlines(self) -> Iterator[tuple[date, AddAct]]:
         """Yield the last day of each period, before closing days move it, with the act whose outcome depends on it.
 
         A deadline that is yielded several times is chosen more often.
@@ -647,7 +649,7 @@ class _Story:
         if part is not None and part.is_live:
             yield from self._list_deadlines_of_part(part, law.kinds[right.kind].renewal_opens)
 
-    def _list_deadlines_of_part(self, part: RegisterPart, renewal_opens: Term | None) -> Iterator[tuple[date, Ask]]:
+    def _list_deadlines_of_part(self, part: RegisterPart, renewal_opens: Term | None) -> Iterator[tuple[date, AddAct]]:
         """Yield the deadlines for opposition, renewal, refusal and challenges in the current office's register."""
         right = self._right
         law = self._laws[self._office]
@@ -668,7 +670,7 @@ class _Story:
             refusal_months = law.value(f"{part.route}.refusal_months") or 12
             yield add_term(part.filed_on, Term(months=refusal_months)), self._refuse
 
-        registered_on = protected_on(part)
+        registered_on = find_first_protected_day(part)
         for ground, key in (("non-use", "after"), ("invalidity", "within"), ("title", "within")):
             period = law.value(f"registers.KIND.challenges.{ground}.{key}", right.kind)
             if not isinstance(period, Term):
@@ -684,8 +686,8 @@ class _Story:
     def _find_priority_period(self, office: OfficeId) -> Grounds:
         """Find the period to claim the right's priority at an office. A kind that has none gets that of a patent."""
         right = self._right
-        kind = right.kind if (right.kind, right.kind) in periods.PRIORITY else Kind.PATENT
-        period = periods.to_claim_priority(kind, right.filed_on, kind, self._laws[office])
+        kind = right.kind if (right.kind, right.kind) in periods.PRIORITY_PERIODS else Kind.PATENT
+        period = periods.find_priority_period(kind, right.filed_on, kind, self._laws[office])
         assert period is not None, kind
         return period
 
@@ -1014,8 +1016,8 @@ class _Story:
 
         missed_period = self._find_priority_period(office)
         law = self._laws[office]
-        filing_period = periods.to_restore_priority(missed_period, "priority", law)
-        request_period = periods.to_restore_priority(missed_period, "priority_request", law)
+        filing_period = periods.find_priority_restoration_period(missed_period, "priority", law)
+        request_period = periods.find_priority_restoration_period(missed_period, "priority_request", law)
         last_days = [day for day in (missed_period.last_day, filing_period.unmoved, filing_period.last_day) if day]
         self._jump_to(rng.choose(last_days) + rng.choose((0, 1, 1, -20)) * _DAY)
         self._file_again(office, priority_of=self._right_id)
@@ -1079,13 +1081,13 @@ class _Story:
 
     # ---- steps -----------------------------------------------------------------------------------
 
-    def _add_step(self, verb: str, act: Told, text: steps.Confidential | None = None) -> None:
+    def _add_step(self, verb: str, act: StoryAct, text: steps.Confidential | None = None) -> None:
         """Append and execute a step.
 
         It waits for the step before it, but not for the response of an office that may stay down.
         """
         step_id = f"told-{len(self._steps)}-{verb}"
-        has_entry = WORDS[verb].action is not None
+        has_entry = STEP_VERBS[verb].action is not None
         if not self._steps:
             step = Step(step_id, verb, act, 0, None, "final", "", "", 0, text)
         else:
@@ -1104,7 +1106,7 @@ class _Story:
         if isinstance(act, steps.Register | steps.Extend | steps.Assign):
             known_steps = (*self._awaited_steps, *self._steps)
             steps_on_right = [known_step for known_step in known_steps if known_step.right == step.right]
-            step = with_stated_facts(steps_on_right, self._edition, self._outsiders)[-1]
+            step = add_stated_facts(steps_on_right, self._edition, self._outsiders)[-1]
         self._executor.take(step)
 
     def _take_receipt_date(self) -> date | None:

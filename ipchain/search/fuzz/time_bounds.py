@@ -4,12 +4,12 @@ After the random faults (the storm), a quorum of offices (the core) is healed wh
 the leader timeout. A filing made at the healing is final in the whole core after at most the sum of:
 
 1. **Restarts.** Where disks may lose data, a restarted office waits for enough peers to confirm its store. A faulty
-   peer does not answer, and a restarting one answers only the second request (`STARTS_US`).
-2. **Leader changes.** These take `WAITS`. After the storm, backoff is at its cap of 8, and up to
+   peer does not answer, and a restarting one answers only the second request (`RESTART_US`).
+2. **Leader changes.** These take `LEADER_CHANGE_TIMEOUTS`. After the storm, backoff is at its cap of 8, and up to
    two faulty offices may lead first: 3 waits of 8, and one to detect the silent leader. Raft has no backoff, but a
    leader on a slow link hands over after 3 timeouts, its last message arrives up to 16 later, and an election takes 2.
    Tendermint's timeouts grow by 3/4 per round without a cap: to 8 in a storm of 4 s, or 15 if successive heights fail
-   (`WAITS_WITHOUT_CAP`).
+   (`UNCAPPED_TIMEOUTS`).
 3. **Backlog.** All earlier entries may still be pending, and blocks may hold only one. Each block costs the block
    interval and some message delays (`_DELAYS_PER_BLOCK`). With rotating leaders, the turns of faulty offices keep
    failing (`_compute_failed_turns_us`). A Raft leader that sends one block per message serves two lagging followers at
@@ -19,7 +19,7 @@ A Raft leader outside the core keeps leading over lossy links as long as a major
 replace the leader change: each takes at most 2 timeouts, and `_count_resend_timeouts` bounds their number.
 The longer time counts.
 
-Later filings meet no backlog. They get `GOES_ON`, in case a slow leader is replaced only then.
+Later filings meet no backlog. They get `LATER_FILING_TIMEOUTS`, in case a slow leader is replaced only then.
 
 Most schedules need two timeouts. A stuck protocol exceeds any bound, as the planted bugs of `tests/mutants` show.
 """
@@ -41,12 +41,12 @@ from ipchain.scenario.sections.steps import Query, Vote
 from ipchain.search.fuzz.tuning import Pace
 from ipchain.simulation.recovery import is_needed
 
-STARTS_US: Final[Micros] = 2 * SECOND
-WAITS: Final = 25
-WAITS_WITHOUT_CAP: Final = 50
-GOES_ON: Final = 15
+RESTART_US: Final[Micros] = 2 * SECOND
+LEADER_CHANGE_TIMEOUTS: Final = 25
+UNCAPPED_TIMEOUTS: Final = 50
+LATER_FILING_TIMEOUTS: Final = 15
 
-AGREE_US: Final[Micros] = 8 * SECOND
+AGREEMENT_US: Final[Micros] = 8 * SECOND
 """Time for the final agreement, excluding catch-up. Offices retransmit pending entries only every 2 s."""
 
 _DELAYS_PER_BLOCK: Final[Mapping[str, int]] = {
@@ -60,23 +60,23 @@ _ACCEPTED_RISK: Final = Fraction(1, 10_000)
 """The accepted probability that a lossy leader needs more retransmissions than the bound allows."""
 
 
-def settles_us(scenario: Scenario, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
+def compute_recovery_bound_us(scenario: Scenario, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
     """Compute the bound for a filing right after the healing. `outages` are the faults of offices outside the core."""
     settings = scenario.consensus.settings
-    timeout_count = WAITS_WITHOUT_CAP if isinstance(settings, TendermintSettings) else WAITS
-    restart_us = STARTS_US if is_needed(scenario) else 0
+    timeout_count = UNCAPPED_TIMEOUTS if isinstance(settings, TendermintSettings) else LEADER_CHANGE_TIMEOUTS
+    restart_us = RESTART_US if is_needed(scenario) else 0
     leader_change_us = max(timeout_count, _count_resend_timeouts(settings, outages)) * pace.timeout_us
     return restart_us + leader_change_us + _compute_backlog_us(scenario, pace, len(outages))
 
 
-def goes_on_us(settings: Settings, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
+def compute_progress_bound_us(settings: Settings, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
     """Compute the bound for later filings, which meet no backlog."""
-    return max(GOES_ON, _count_resend_timeouts(settings, outages)) * pace.timeout_us
+    return max(LATER_FILING_TIMEOUTS, _count_resend_timeouts(settings, outages)) * pace.timeout_us
 
 
-def agrees_us(scenario: Scenario, pace: Pace) -> Micros:
+def compute_agreement_bound_us(scenario: Scenario, pace: Pace) -> Micros:
     """Compute the bound for all offices to reach one ledger after all are healed, including catch-up."""
-    return AGREE_US + _compute_catch_up_us(scenario, pace)
+    return AGREEMENT_US + _compute_catch_up_us(scenario, pace)
 
 
 def _count_resend_timeouts(settings: Settings, outages: Collection[FaultDetails]) -> int:

@@ -39,7 +39,7 @@ class Pace(Struct, frozen=True):
     tiny: bool
 
 
-def pace(rng: RandomStream) -> Pace:
+def draw_pace(rng: RandomStream) -> Pace:
     """Draw a delay of 2 to 30 ms, and a leader timeout of 6 to 15 delays but at least 100 ms."""
     delay_us = rng.between(2, 30) * MILLISECOND
     timeout_us = max(100 * MILLISECOND, delay_us * rng.between(6, 15))
@@ -53,7 +53,7 @@ def pace(rng: RandomStream) -> Pace:
     )
 
 
-def own_pace(model: str, drawn_pace: Pace) -> Pace:
+def fit_pace_to_model(model: str, drawn_pace: Pace) -> Pace:
     """Slow the pace down to the timeout of a protocol that is not built in, which may tick once per block interval."""
     if model in _SETTINGS_GENERATORS:
         return drawn_pace
@@ -63,7 +63,7 @@ def own_pace(model: str, drawn_pace: Pace) -> Pace:
     )
 
 
-def settings(model: ModelName, pace: Pace, rng: RandomStream) -> Settings:
+def draw_protocol_settings(model: ModelName, pace: Pace, rng: RandomStream) -> Settings:
     """Draw the settings of this protocol at this pace. One that is not built in gets only block interval and size."""
     if model not in _SETTINGS_GENERATORS:
         plugin_settings: Settings = MODELS[model].settings(
@@ -73,7 +73,7 @@ def settings(model: ModelName, pace: Pace, rng: RandomStream) -> Settings:
     return _SETTINGS_GENERATORS[model](pace, rng)
 
 
-def with_other_guards(settings: Settings, rng: RandomStream) -> Settings:
+def with_random_raft_guards(settings: Settings, rng: RandomStream) -> Settings:
     """Sometimes switch off Raft's guards against disruptive offices, as users may.
 
     Forks and stale reads stay forbidden. A permanently faulty office could then block all others, so this is only for
@@ -84,7 +84,7 @@ def with_other_guards(settings: Settings, rng: RandomStream) -> Settings:
     return replace(settings, pre_vote=rng.happens(1, 2), check_quorum=rng.happens(1, 4))
 
 
-def may_be_away(settings: Settings, model: ModelName, member_count: int) -> int:
+def count_tolerated_outages(settings: Settings, model: ModelName, member_count: int) -> int:
     """Count the members that may stay faulty for ever while the others go on."""
     tolerated = MODELS[model].tolerated(member_count)
     if isinstance(settings, AuthoritySettings):

@@ -18,7 +18,7 @@ from ipchain.governance.constitution import (
     TwoChamber,
     Weighted,
 )
-from ipchain.governance.electorate import Chamber, Rule, one_each, votes
+from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.motions import (
     AdmitOffice,
     ChangeRules,
@@ -35,19 +35,19 @@ from ipchain.names import MILLISECOND, Micros, OfficeId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.governance import Governance, with_others
+from ipchain.scenario.sections.governance import Governance, add_observers_and_non_validators
 from ipchain.scenario.sections.steps import Certify, Propose, Register, RotateKey, Step, Verify, Vote
 
 _QUOTAS: Final = (Fraction(1, 3), Fraction(1, 2), Fraction(2, 3), Fraction(3, 4), Fraction(1))
 _MAX_MOTIONS: Final = 6
 
 
-def proposal(name: str, office: OfficeId, content: Content, at_us: Micros, open_for_us: Micros = 0) -> Step:
+def build_proposal_step(name: str, office: OfficeId, content: Content, at_us: Micros, open_for_us: Micros = 0) -> Step:
     """Build a step that proposes a motion. The motion has the name of the step."""
     return Step(name, "propose", Propose(office, content, open_for_us), at_us, None, "final", "", "", 0)
 
 
-def ballots(name: str, motion: str, choices: tuple[tuple[OfficeId, Choice], ...], at_us: Micros) -> Step:
+def build_vote_step(name: str, motion: str, choices: tuple[tuple[OfficeId, Choice], ...], at_us: Micros) -> Step:
     """Build a step in which offices vote on a motion."""
     return Step(name, "vote", Vote(motion, choices), at_us, None, "final", "", "", 0)
 
@@ -65,13 +65,13 @@ def with_motions(scenario: Scenario, rng: RandomStream, until_us: Micros, spared
         at_us = rng.below(until_us)
         open_for_us = rng.between(1, max_period_us // MILLISECOND) * MILLISECOND
         content = _draw_motion(rng, tuple(office for office in offices if office != spared), max_period_us)
-        steps.append(proposal(name, rng.choose(offices), content, at_us, open_for_us))
+        steps.append(build_proposal_step(name, rng.choose(offices), content, at_us, open_for_us))
         for turn in range(rng.between(1, 3)):
             voters = tuple(sorted(rng.sample(offices, rng.between(1, len(offices)))))
             choices = tuple((office, _draw_choice(rng)) for office in voters)
             # Mostly within the voting period, sometimes after its end.
             cast_us = at_us + rng.below(open_for_us + open_for_us // 2 + max_period_us // 10)
-            steps.append(ballots(f"{name}-ballots-{turn}", name, choices, min(cast_us, until_us)))
+            steps.append(build_vote_step(f"{name}-ballots-{turn}", name, choices, min(cast_us, until_us)))
     constitution = _draw_constitution(rng, offices, max_period_us)
     governance = Governance(MODEL_NAMES[type(constitution.model)], constitution)
     return replace(scenario, governance=governance, steps=(*scenario.steps, *steps))
@@ -130,7 +130,9 @@ def _draw_governance_model(rng: RandomStream, offices: tuple[OfficeId, ...], max
         case 1:
             return Weighted(weights)
         case 2:
-            return TwoChamber(Chamber("offices", one_each(offices)), Chamber("second", weights, Fraction(1, 2)))
+            return TwoChamber(
+                Chamber("offices", assign_one_vote_each(offices)), Chamber("second", weights, Fraction(1, 2))
+            )
         case 3:
             return LeadOffice(rng.choose(offices), alone=rng.happens(1, 2))
         case _:
@@ -182,15 +184,17 @@ def with_non_validators(
     )
     if office != spared and rng.happens(1, 3):
         at_us = rng.below(until_us)
-        steps.append(proposal("suspension", spared, SuspendOffice(office), at_us))
-        steps.append(ballots("suspension-ballots", "suspension", tuple((voter, "yes") for voter in offices), at_us))
+        steps.append(build_proposal_step("suspension", spared, SuspendOffice(office), at_us))
+        steps.append(
+            build_vote_step("suspension-ballots", "suspension", tuple((voter, "yes") for voter in offices), at_us)
+        )
     if rng.happens(1, 3):
         rotation = RotateKey(office, rng.choose((KeyRole.EVENT, KeyRole.CONSENSUS)))
         steps.append(Step("new-key", "rotate-key", rotation, rng.below(until_us), None, "final", "", "", 0))
     return replace(
         scenario,
         consensus=replace(scenario.consensus, members=validators),
-        governance=with_others(scenario.governance, offices, validators),
+        governance=add_observers_and_non_validators(scenario.governance, offices, validators),
         steps=tuple(steps),
     )
 
@@ -211,10 +215,10 @@ def _with_membership_motions(
         office = rng.choose(motion_subjects)
         content = ExpelOffice(office) if rng.happens(1, 2) else AdmitOffice(office)
         at_us = rng.below(until_us)
-        steps.append(proposal(name, rng.choose(offices), content, at_us, open_for_us))
+        steps.append(build_proposal_step(name, rng.choose(offices), content, at_us, open_for_us))
         yes_votes: tuple[tuple[OfficeId, Choice], ...] = tuple((voter, "yes") for voter in offices)
         vote_us = min(at_us + rng.below(until_us // 4), until_us)
-        steps.append(ballots(f"{name}-ballots", name, yes_votes, vote_us))
+        steps.append(build_vote_step(f"{name}-ballots", name, yes_votes, vote_us))
     constitution = Constitution(
         members,
         OneOfficeOneVote(),
@@ -229,7 +233,7 @@ def _with_membership_motions(
     )
 
 
-def least_members(scenario: Scenario) -> int:
+def count_remaining_members(scenario: Scenario) -> int:
     """Count the members that remain if all motions to expel are adopted."""
     return len(set(scenario.consensus.members) - set(_find_expulsions(scenario).values()))
 

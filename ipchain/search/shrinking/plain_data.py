@@ -7,7 +7,7 @@ import json
 from collections.abc import Iterator
 from typing import TypeAlias, cast
 
-from ipchain.scenario.yaml.guard import LARGE_SCENARIO
+from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree
 
 YamlValue: TypeAlias = str | list["YamlValue"] | dict[str, "YamlValue"]
@@ -16,19 +16,19 @@ ScenarioData: TypeAlias = dict[str, YamlValue]
 _MAX_LINE_WIDTH = 110
 
 
-def file_of(text: str) -> ScenarioData:
+def parse_scenario_data(text: str) -> ScenarioData:
     """Parse the text of a scenario file. Raise ScenarioError if that fails."""
-    return cast("ScenarioData", _convert_node(read_tree(text, "the scenario", LARGE_SCENARIO)))
+    return cast("ScenarioData", _convert_node(read_tree(text, "the scenario", LARGE_SCENARIO_LIMITS)))
 
 
-def bare(value: YamlValue) -> str:
+def unquote(value: YamlValue) -> str:
     """Return a scalar without its quotes, or an empty string for a list or mapping."""
     if not isinstance(value, str):
         return ""
     return str(json.loads(value)) if value.startswith('"') else value
 
 
-def items(file: ScenarioData, section: str) -> list[dict[str, YamlValue]]:
+def list_entries(file: ScenarioData, section: str) -> list[dict[str, YamlValue]]:
     """List the entries of a section that is a list of mappings, such as `steps`. Empty for any other section."""
     content = file.get(section, [])
     if not isinstance(content, list):
@@ -36,15 +36,15 @@ def items(file: ScenarioData, section: str) -> list[dict[str, YamlValue]]:
     return [entry for entry in content if isinstance(entry, dict)]
 
 
-def named(file: ScenarioData, section: str) -> list[str]:
+def list_entry_names(file: ScenarioData, section: str) -> list[str]:
     """List the ids of a section's entries, or their keys if the section is a mapping."""
     content = file.get(section, [])
     if isinstance(content, dict):
         return list(content)
-    return [bare(entry.get("id", "")) for entry in items(file, section)]
+    return [unquote(entry.get("id", "")) for entry in list_entries(file, section)]
 
 
-def text_of(file: ScenarioData) -> str:
+def format_scenario_data(file: ScenarioData) -> str:
     """Format the file as YAML, with each entry on one line where it fits."""
     return "\n".join(_format_lines(file)) + "\n"
 

@@ -15,14 +15,14 @@ from typing import Final, cast
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.problems import InvalidValue
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.yaml.values import duration
-from ipchain.search.shrinking.plain_data import ScenarioData, YamlValue, bare, items, named
+from ipchain.scenario.yaml.values import parse_duration
+from ipchain.search.shrinking.plain_data import ScenarioData, YamlValue, list_entries, list_entry_names, unquote
 from ipchain.trace import Requested
 
-STORY: Final = ("faults", "steps", "load", "expect")
+SECTIONS_WITH_IDS: Final = ("faults", "steps", "load", "expect")
 """The sections whose entries have ids."""
 
-_LIST_SECTIONS: Final = (*STORY, "links")
+_LIST_SECTIONS: Final = (*SECTIONS_WITH_IDS, "links")
 
 _REASSIGNED_KEYS: Final = frozenset({"at_office", "home"})
 """The keys in which a removed office is replaced by another."""
@@ -30,15 +30,15 @@ _PAIR_KEYS: Final = frozenset({"between", "link"})
 """The keys whose value is a pair, which is useless without one of its two members."""
 
 
-def without(file: ScenarioData, section: str, names: Collection[str]) -> ScenarioData:
+def without_entries(file: ScenarioData, section: str, names: Collection[str]) -> ScenarioData:
     """Remove these entries of a section, and everything that refers to one of them."""
     reduced = dict(file)
     removed = set(names)
     content = file[section]
     if not isinstance(content, dict):
-        entries = items(file, section)
-        removed |= {_get_filed_right(entry) for entry in entries if bare(entry.get("id", "")) in names} - {""}
-        reduced[section] = [entry for entry in entries if bare(entry.get("id", "")) not in names]
+        entries = list_entries(file, section)
+        removed |= {_get_filed_right(entry) for entry in entries if unquote(entry.get("id", "")) in names} - {""}
+        reduced[section] = [entry for entry in entries if unquote(entry.get("id", "")) not in names]
         return _purge_references(reduced, removed)
 
     remaining = {name: entry for name, entry in content.items() if name not in removed}
@@ -56,8 +56,8 @@ def without(file: ScenarioData, section: str, names: Collection[str]) -> Scenari
     elif section == "ledgers":
         remaining_ledgers = [offices for name, offices in _get_offices_by_ledger(file).items() if name not in removed]
         if remaining_ledgers:
-            unused_offices = set(named(file, "offices")).difference(*remaining_ledgers)
-            reduced = without(reduced, "offices", unused_offices)
+            unused_offices = set(list_entry_names(file, "offices")).difference(*remaining_ledgers)
+            reduced = without_entries(reduced, "offices", unused_offices)
     return _purge_references(reduced, removed)
 
 
@@ -70,7 +70,7 @@ def _get_offices_by_ledger(file: ScenarioData) -> dict[str, list[str]]:
 def _get_filed_right(entry: dict[str, YamlValue]) -> str:
     """Return the right that a step registers, or an empty string."""
     filing = entry.get("register")
-    return bare(filing.get("right", "")) if isinstance(filing, dict) else ""
+    return unquote(filing.get("right", "")) if isinstance(filing, dict) else ""
 
 
 def _substitute_offices(value: YamlValue, removed: Collection[str], substitute: str) -> YamlValue:
@@ -82,7 +82,7 @@ def _substitute_offices(value: YamlValue, removed: Collection[str], substitute: 
 
     updated: dict[str, YamlValue] = {}
     for key, child in value.items():
-        is_removed_office = key in _REASSIGNED_KEYS and bare(child) in removed
+        is_removed_office = key in _REASSIGNED_KEYS and unquote(child) in removed
         updated[key] = substitute if is_removed_office else _substitute_offices(child, removed, substitute)
     return updated
 
@@ -94,10 +94,10 @@ def _purge_references(file: ScenarioData, removed: set[str]) -> ScenarioData:
     for key, value in file.items():
         if key in _LIST_SECTIONS and isinstance(value, list):
             remaining_entries: list[YamlValue] = []
-            for entry in items(file, key):
+            for entry in list_entries(file, key):
                 reduced_entry = _without_names(entry, removed)
                 if reduced_entry is None:
-                    newly_removed |= {bare(entry.get("id", "")), _get_filed_right(entry)} - {""}
+                    newly_removed |= {unquote(entry.get("id", "")), _get_filed_right(entry)} - {""}
                 else:
                     remaining_entries.append(reduced_entry)
             reduced[key] = remaining_entries
@@ -112,7 +112,7 @@ def _purge_references(file: ScenarioData, removed: set[str]) -> ScenarioData:
 def _without_names(value: YamlValue, removed: Collection[str]) -> YamlValue | None:
     """Remove these names from a value. Return None if what remains makes no sense."""
     if isinstance(value, str):
-        return None if bare(value) in removed else value
+        return None if unquote(value) in removed else value
     if not value:
         return [] if isinstance(value, list) else {}
 
@@ -146,11 +146,11 @@ _IDENTITY_KEYS: Final = frozenset({"name", "near", "home"})
 _DESCRIPTIVE_KEYS: Final = frozenset({"say", "why", "severity", "workstream"})
 
 
-def optional(file: ScenarioData) -> list[Path]:
+def list_optional_paths(file: ScenarioData) -> list[Path]:
     """List the paths of values that may have a default: settings, and fields of offices, faults and steps."""
     paths: list[Path] = [(key,) for key in file if key not in _REQUIRED_KEYS]
     for section, content in file.items():
-        if section in STORY or not isinstance(content, dict):
+        if section in SECTIONS_WITH_IDS or not isinstance(content, dict):
             continue
         if section not in {"offices", "ledgers"}:
             paths += [(section, name) for name in content if name != "model"]
@@ -164,7 +164,7 @@ def optional(file: ScenarioData) -> list[Path]:
                 paths += [("ledgers", name, key, field) for field in child if field != "model"]
 
     for section in _LIST_SECTIONS:
-        for index, entry in enumerate(items(file, section)):
+        for index, entry in enumerate(list_entries(file, section)):
             if section == "expect":
                 paths += [(section, index, key) for key in entry if key in _DESCRIPTIVE_KEYS]
                 continue
@@ -175,7 +175,7 @@ def optional(file: ScenarioData) -> list[Path]:
     return paths
 
 
-def abbreviations(file: ScenarioData) -> Iterator[Callable[[ScenarioData], ScenarioData]]:
+def list_abbreviations(file: ScenarioData) -> Iterator[Callable[[ScenarioData], ScenarioData]]:
     """Yield edits that may leave the meaning unchanged.
 
     A key is removed from all entries of a list at once, which bounds the work.
@@ -187,10 +187,12 @@ def abbreviations(file: ScenarioData) -> Iterator[Callable[[ScenarioData], Scena
     )
 
     id_paths: list[Path] = [
-        (section, index, "id") for section in ("faults", "steps", "load") for index in range(len(items(file, section)))
+        (section, index, "id")
+        for section in ("faults", "steps", "load")
+        for index in range(len(list_entries(file, section)))
     ]
     paths_by_keys: dict[Path, list[Path]] = {}
-    for path in (*optional(file), *id_paths, ("seed",)):
+    for path in (*list_optional_paths(file), *id_paths, ("seed",)):
         keys = tuple(key for key in path if isinstance(key, str))
         paths_by_keys.setdefault(keys, []).append(path)
     yield from (partial(without_keys, paths=paths) for paths in paths_by_keys.values())
@@ -202,27 +204,29 @@ def _abbreviate_consensus(file: ScenarioData, path: Path) -> ScenarioData:
     return _set_at_path(file, path, consensus["model"]) if isinstance(consensus, dict) else file
 
 
-def harmless(file: ScenarioData) -> list[Path]:
+def list_timing_neutral_paths(file: ScenarioData) -> list[Path]:
     """List the optional paths whose removal cannot shorten a deadline, slow a link or prolong a fault."""
     timing_sections = {"consensus", "network", "faults", "load", "ledgers", "links"}
-    return [path for path in optional(file) if path[0] not in timing_sections and path[-1] not in {"at", "after"}]
+    return [
+        path for path in list_optional_paths(file) if path[0] not in timing_sections and path[-1] not in {"at", "after"}
+    ]
 
 
-def times(file: ScenarioData) -> list[Path]:
+def list_fractional_times(file: ScenarioData) -> list[Path]:
     """List the paths of times in steps, loads and faults that are not whole seconds."""
     return [
         path
         for section in ("steps", "load", "faults")
         for path, value in _list_scalars(file.get(section, []), (section,))
-        if length(value) % SECOND
+        if parse_duration_us(value) % SECOND
     ]
 
 
-def rounded(file: ScenarioData, paths: Iterable[Path], to_us: Micros) -> ScenarioData:
+def round_times(file: ScenarioData, paths: Iterable[Path], to_us: Micros) -> ScenarioData:
     """Round these times down, but not to zero."""
 
     def round_down(value: YamlValue) -> YamlValue:
-        duration_us = length(value)
+        duration_us = parse_duration_us(value)
         return value if duration_us < to_us else format_duration(duration_us - duration_us % to_us)
 
     for path in paths:
@@ -237,19 +241,19 @@ def without_keys(file: ScenarioData, paths: Iterable[Path]) -> ScenarioData:
     return file
 
 
-def ended(file: ScenarioData, at_us: Micros) -> ScenarioData:
+def end_run_at(file: ScenarioData, at_us: Micros) -> ScenarioData:
     """End the run at this time: drop the entries that begin later, and truncate those that last longer."""
     reduced: ScenarioData = {**file, "duration": format_duration(at_us)}
     for section in ("steps", "faults", "load"):
         remaining_entries: list[YamlValue] = []
-        for entry in items(file, section):
-            start_us = length(entry.get("from" if section == "load" else "at", "0 s"))
+        for entry in list_entries(file, section):
+            start_us = parse_duration_us(entry.get("from" if section == "load" else "at", "0 s"))
             if start_us >= at_us:
                 continue
             truncated_entry = dict(entry)
-            if length(entry.get("for", "")) + start_us > at_us:
+            if parse_duration_us(entry.get("for", "")) + start_us > at_us:
                 truncated_entry["for"] = format_duration(at_us - start_us)
-            if length(entry.get("until", "")) > at_us:
+            if parse_duration_us(entry.get("until", "")) > at_us:
                 truncated_entry["until"] = format_duration(at_us)
             remaining_entries.append(truncated_entry)
         if section in file:
@@ -257,34 +261,34 @@ def ended(file: ScenarioData, at_us: Micros) -> ScenarioData:
     return reduced
 
 
-def begun(file: ScenarioData, at_us: Micros) -> ScenarioData:
+def begin_run_at(file: ScenarioData, at_us: Micros) -> ScenarioData:
     """Begin the run at this time: drop the entries that are over by then, and make the others earlier."""
-    reduced: ScenarioData = {**file, "duration": format_duration(length(file["duration"]) - at_us)}
+    reduced: ScenarioData = {**file, "duration": format_duration(parse_duration_us(file["duration"]) - at_us)}
     for section in ("steps", "faults", "load"):
         start_key = "from" if section == "load" else "at"
         shifted_entries: list[YamlValue] = []
         finished_ids: list[str] = []
-        for entry in items(reduced, section):
+        for entry in list_entries(reduced, section):
             if "after" in entry:
                 shifted_entries.append(entry)
                 continue
 
-            start_us = length(entry.get(start_key, ""))
-            end_us = length(entry.get("until", "")) or start_us + length(entry.get("for", ""))
+            start_us = parse_duration_us(entry.get(start_key, ""))
+            end_us = parse_duration_us(entry.get("until", "")) or start_us + parse_duration_us(entry.get("for", ""))
             if end_us <= at_us:
-                finished_ids.append(bare(entry.get("id", "")))
+                finished_ids.append(unquote(entry.get("id", "")))
             new_times_us = {start_key: start_us - at_us, "until": end_us - at_us, "for": end_us - max(start_us, at_us)}
             new_times = {key: format_duration(max(0, us)) for key, us in new_times_us.items() if key in entry}
             shifted_entries.append({**entry, **new_times})
         if section in file:
-            reduced = without({**reduced, section: shifted_entries}, section, finished_ids)
+            reduced = without_entries({**reduced, section: shifted_entries}, section, finished_ids)
     return reduced
 
 
-def behaviours(file: ScenarioData) -> list[tuple[int, YamlValue]]:
+def list_behaviours(file: ScenarioData) -> list[tuple[int, YamlValue]]:
     """List the behaviours of Byzantine offices, each with the index of its fault."""
     indexed_behaviours: list[tuple[int, YamlValue]] = []
-    for index, fault in enumerate(items(file, "faults")):
+    for index, fault in enumerate(list_entries(file, "faults")):
         details = fault.get("byzantine")
         names = details.get("behaviour") if isinstance(details, dict) else None
         if isinstance(names, list):
@@ -294,16 +298,16 @@ def behaviours(file: ScenarioData) -> list[tuple[int, YamlValue]]:
 
 def without_behaviours(file: ScenarioData, removed: Collection[tuple[int, YamlValue]]) -> ScenarioData:
     """Remove these Byzantine behaviours, each given with the index of its fault."""
-    all_behaviours = behaviours(file)
+    all_behaviours = list_behaviours(file)
     for fault_index in {index for index, _ in removed}:
         remaining = [name for index, name in all_behaviours if index == fault_index and (index, name) not in removed]
         file = _set_at_path(file, ("faults", fault_index, "byzantine", "behaviour"), remaining)
     return file
 
 
-def filed(file: ScenarioData, requests: Iterable[Requested]) -> ScenarioData:
+def convert_load_to_steps(file: ScenarioData, requests: Iterable[Requested]) -> ScenarioData:
     """Replace the load by one step for each of its requests."""
-    kind_by_load = {bare(load.get("id", "")): _get_load_kind(load) for load in items(file, "load")}
+    kind_by_load = {unquote(load.get("id", "")): _get_load_kind(load) for load in list_entries(file, "load")}
     parties = cast(
         "dict[str, YamlValue]", file.get("parties") or {"ann": {"name": "Ann", "home": _get_first_office(file)}}
     )
@@ -322,24 +326,24 @@ def filed(file: ScenarioData, requests: Iterable[Requested]) -> ScenarioData:
         steps.append({"id": request.right, "at": format_duration(request.due), "register": filing})
 
     reduced: ScenarioData = {key: value for key, value in file.items() if key != "load"}
-    return {**reduced, "parties": parties, "steps": [*items(file, "steps"), *steps]}
+    return {**reduced, "parties": parties, "steps": [*list_entries(file, "steps"), *steps]}
 
 
-def short_names(file: ScenarioData) -> ScenarioData:
+def shorten_ids(file: ScenarioData) -> ScenarioData:
     """Give the entries short ids, such as `step-1`, `fault-1` and `right-1`. Expectations keep theirs."""
     new_names: dict[str, str] = {}
     for section, prefix in (("steps", "step"), ("faults", "fault"), ("load", "load")):
-        for number, entry in enumerate(items(file, section), 1):
+        for number, entry in enumerate(list_entries(file, section), 1):
             right = _get_filed_right(entry) if section == "steps" else ""
             if right:
                 new_names.setdefault(right, f"right-{number}")
-            new_names.setdefault(bare(entry.get("id", "")), f"{prefix}-{number}")
-    return {key: _rename(value, new_names) if key in STORY else value for key, value in file.items()}
+            new_names.setdefault(unquote(entry.get("id", "")), f"{prefix}-{number}")
+    return {key: _rename(value, new_names) if key in SECTIONS_WITH_IDS else value for key, value in file.items()}
 
 
 def _rename(value: YamlValue, new_names: dict[str, str]) -> YamlValue:
     if isinstance(value, str):
-        return new_names.get(bare(value), value)
+        return new_names.get(unquote(value), value)
     if isinstance(value, list):
         return [_rename(child, new_names) for child in value]
     return {key: child if key in {"kind", "what"} else _rename(child, new_names) for key, child in value.items()}
@@ -352,14 +356,14 @@ def _get_load_kind(load: dict[str, YamlValue]) -> YamlValue:
 
 def _get_first_office(file: ScenarioData) -> str:
     offices = file["offices"]
-    return next(iter(offices)) if isinstance(offices, dict) else bare(offices[0])
+    return next(iter(offices)) if isinstance(offices, dict) else unquote(offices[0])
 
 
-def length(value: YamlValue) -> Micros:
+def parse_duration_us(value: YamlValue) -> Micros:
     """Parse the value as a duration. Return 0 if it is not one."""
     if not isinstance(value, str) or value.startswith('"'):
         return 0
-    duration_us = duration(value)
+    duration_us = parse_duration(value)
     return 0 if isinstance(duration_us, InvalidValue) else duration_us
 
 

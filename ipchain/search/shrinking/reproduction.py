@@ -14,17 +14,21 @@ from msgspec import Struct
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.explanation import ON_MESSAGES
+from ipchain.experiment.explanation import CONSENSUS_GUARANTEES
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import PluginError
 from ipchain.problems import ScenarioError
-from ipchain.scenario.completing.guarantees import AUDITED, is_within_fault_bound, links_promise
+from ipchain.scenario.completing.guarantees import (
+    MESSAGES_KEEP_RULES,
+    are_links_within_fault_bound,
+    is_within_fault_bound,
+)
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario.sections.expectations import Always, Eventually, Expectation, is_needed
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.sections.expectations import Always, Eventually, Expectation, decides_verdict
 from ipchain.sentences.sentence import Sentence
 
 CRASH: Final = "fault-in-ipchain"
@@ -34,7 +38,7 @@ PLUGIN_CRASH: Final = "fault-in-plugin"
 """The check name of a run that ended with an exception in a user's plugin."""
 
 
-class Goal(Struct, frozen=True):
+class ShrinkGoal(Struct, frozen=True):
     """The failure to reproduce: its `check`, and the `kind` of its message.
 
     `text` supplies the name and neighbouring files of the original. `is_fair`: the original is within the fault bound,
@@ -50,7 +54,7 @@ class Goal(Struct, frozen=True):
     is_timed: bool
 
 
-class Broken(Struct, frozen=True):
+class CheckFailure(Struct, frozen=True):
     """A failure: the check, its message (`observed`) and kind of message, when it first failed, and the trace hash."""
 
     check: str
@@ -60,7 +64,7 @@ class Broken(Struct, frozen=True):
     digest: str
 
 
-def kind_of(observed: object) -> tuple[str, ...]:
+def classify_failure(observed: object) -> tuple[str, ...]:
     """Classify a failure's message by its key, the rule that it names and the keys of its nested sentences.
 
     Times, offices and numbers are left out, so that the same failure in a smaller scenario has the same kind.
@@ -68,10 +72,10 @@ def kind_of(observed: object) -> tuple[str, ...]:
     if not isinstance(observed, Sentence):
         return ()
     rule = [str(observed.facts["rule"])] if observed.key == "audit.broken" else []
-    return (observed.key, *rule, *(key for fact in observed.facts.values() for key in kind_of(fact)))
+    return (observed.key, *rule, *(key for fact in observed.facts.values() for key in classify_failure(fact)))
 
 
-def read(goal: Goal, text: str) -> Scenario | None:
+def load_candidate(goal: ShrinkGoal, text: str) -> Scenario | None:
     """Load a candidate scenario. Return None if it is invalid."""
     try:
         return load_text(replace(goal.text, source=text.encode()))
@@ -79,20 +83,20 @@ def read(goal: Goal, text: str) -> Scenario | None:
         return None
 
 
-def breaks(goal: Goal, text: str, wall_time_us: Micros | None = None) -> Broken | None:
+def reproduce_failure(goal: ShrinkGoal, text: str, wall_time_us: Micros | None = None) -> CheckFailure | None:
     """Run a candidate and return its failure, or None if it is invalid, unfair, or does not fail in the same way."""
-    scenario = read(goal, text)
+    scenario = load_candidate(goal, text)
     if scenario is None or (goal.is_fair and not is_fair(scenario, goal.check)):
         return None
-    new_failure = failure(scenario, goal.check, goal.signatures, wall_time_us)
+    new_failure = run_for_failure(scenario, goal.check, goal.signatures, wall_time_us)
     if new_failure is None or (new_failure.check, new_failure.kind) != (goal.check, goal.kind):
         return None
     return new_failure
 
 
-def failure(
+def run_for_failure(
     scenario: Scenario, check: str, signatures: Signatures, wall_time_us: Micros | None = None
-) -> Broken | None:
+) -> CheckFailure | None:
     """Run the scenario and return the failure of this check or, if `check` is empty, of the earliest failing `must`.
 
     Return None if there is no such failure, or if `wall_time_us` ran out. An exception inside ipchain is a failure of
@@ -101,25 +105,27 @@ def failure(
     try:
         result = run_through(scenario, signatures=signatures, wall_time_us=wall_time_us)
     except PluginError as error:
-        return Broken(PLUGIN_CRASH, str(error), (error.place,), None, "")
+        return CheckFailure(PLUGIN_CRASH, str(error), (error.place,), None, "")
     except (MemoryError, ComputerError, UsageError, ScenarioError):
         raise
     except Exception as error:  # noqa: BLE001 - a crash can be shrunk like any other failure
         name = type(error).__name__
         lines = [f"{Path(frame.filename).name}:{frame.lineno}" for frame in extract_tb(error.__traceback__)[-2:]]
-        return Broken(CRASH, f"{name} at {' > '.join(lines)}: {error}", (name, *lines), None, "")
+        return CheckFailure(CRASH, f"{name} at {' > '.join(lines)}: {error}", (name, *lines), None, "")
     if wall_time_us is not None and result.ended == "budget":
         return None
 
     if check:
         verdicts = [verdict for verdict in result.verdicts if verdict.id == check]
     else:
-        verdicts = [verdict for verdict in result.verdicts if is_needed(verdict.severity)]
+        verdicts = [verdict for verdict in result.verdicts if decides_verdict(verdict.severity)]
     failed_verdicts = [verdict for verdict in verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
     if not failed_verdicts:
         return None
     earliest = _find_earliest_failure(scenario, failed_verdicts)
-    return Broken(earliest.id, str(earliest.observed), kind_of(earliest.observed), earliest.first_bad_at, result.digest)
+    return CheckFailure(
+        earliest.id, str(earliest.observed), classify_failure(earliest.observed), earliest.first_bad_at, result.digest
+    )
 
 
 def _find_earliest_failure(scenario: Scenario, failed_verdicts: list[Verdict]) -> Verdict:
@@ -129,29 +135,29 @@ def _find_earliest_failure(scenario: Scenario, failed_verdicts: list[Verdict]) -
     """
 
     def get_guarantee(verdict: Verdict) -> str:
-        expected = expectation(scenario, verdict.id)
+        expected = find_expectation(scenario, verdict.id)
         return expected.check.guarantee if expected and isinstance(expected.check, Always) else verdict.id
 
     def rank(verdict: Verdict) -> tuple[bool, Micros, bool]:
         at_us = scenario.duration_us if verdict.first_bad_at is None else verdict.first_bad_at
         # An `eventually` with evidence missed no deadline: it repeats a fork or a refusal.
         is_repetition = verdict.kind == "eventually" and bool(verdict.evidence)
-        return is_repetition, at_us, get_guarantee(verdict) not in ON_MESSAGES
+        return is_repetition, at_us, get_guarantee(verdict) not in CONSENSUS_GUARANTEES
 
     first, *later = sorted(failed_verdicts, key=rank)
     # The audit may object one message before the same office votes twice. The two votes show that mistake in full.
-    is_double_vote = later and (get_guarantee(first), get_guarantee(later[0])) == (AUDITED, "votes-once")
+    is_double_vote = later and (get_guarantee(first), get_guarantee(later[0])) == (MESSAGES_KEEP_RULES, "votes-once")
     return later[0] if is_double_vote and later[0].offices == first.offices else first
 
 
-def expectation(scenario: Scenario, check: str) -> Expectation | None:
+def find_expectation(scenario: Scenario, check: str) -> Expectation | None:
     """Find the expectation of this name. Return None for a built-in guarantee."""
     return next((expected for expected in scenario.expect if expected.id == check), None)
 
 
 def is_timed(scenario: Scenario, check: str) -> bool:
     """Return True for a liveness check or a limit, and False for a safety check."""
-    expected = expectation(scenario, check)
+    expected = find_expectation(scenario, check)
     if expected is None:
         return False
     if expected.check == Always("steady-leader"):
@@ -162,9 +168,11 @@ def is_timed(scenario: Scenario, check: str) -> bool:
 def is_fair(scenario: Scenario, check: str) -> bool:
     """Return whether the Byzantine and the unavailable offices are within the bounds of each protocol and link."""
     if scenario.ledgers:
-        return links_promise(scenario) and all(is_fair(ledger, check) for ledger in ledgers_of(scenario))
+        return are_links_within_fault_bound(scenario) and all(
+            is_fair(ledger, check) for ledger in split_by_ledger(scenario)
+        )
 
-    expected = expectation(scenario, check)
+    expected = find_expectation(scenario, check)
     if expected is not None and isinstance(expected.check, Eventually) and expected.check.offices:
         members = scenario.consensus.members
         unavailable_count = len(set(members) - set(expected.check.offices))

@@ -20,26 +20,40 @@ from ipchain.experiment.processes import Processes
 from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.search.shrinking.plain_data import ScenarioData, YamlValue, file_of, items, named, text_of
+from ipchain.search.shrinking.plain_data import (
+    ScenarioData,
+    YamlValue,
+    format_scenario_data,
+    list_entries,
+    list_entry_names,
+    parse_scenario_data,
+)
 from ipchain.search.shrinking.reductions import (
     ROUND_TO,
-    STORY,
-    abbreviations,
-    begun,
-    behaviours,
-    ended,
-    filed,
-    harmless,
-    length,
-    optional,
-    rounded,
-    short_names,
-    times,
-    without,
+    SECTIONS_WITH_IDS,
+    begin_run_at,
+    convert_load_to_steps,
+    end_run_at,
+    list_abbreviations,
+    list_behaviours,
+    list_fractional_times,
+    list_optional_paths,
+    list_timing_neutral_paths,
+    parse_duration_us,
+    round_times,
+    shorten_ids,
     without_behaviours,
+    without_entries,
     without_keys,
 )
-from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, Broken, Goal, breaks, read
+from ipchain.search.shrinking.reproduction import (
+    CRASH,
+    PLUGIN_CRASH,
+    CheckFailure,
+    ShrinkGoal,
+    load_candidate,
+    reproduce_failure,
+)
 from ipchain.trace import Requested
 
 OTHER_SEEDS: Final = range(1, 11)
@@ -48,7 +62,7 @@ OTHER_SEEDS: Final = range(1, 11)
 _SEEDS_FOR_ATTACKS: Final = range(1, 41)
 _AFTER_FAILURE_US: Final = 2 * SECOND
 
-MOST_STEPS_FOR_LOAD: Final = 10
+MAX_STEPS_FOR_LOAD: Final = 10
 """More steps than these are harder to read than the load that they replace."""
 
 Part = TypeVar("Part")
@@ -56,7 +70,7 @@ TimeLeft = Callable[[], Micros | None]
 """Returns the remaining wall-clock time, which is at least 0, or None if there is no limit."""
 
 
-def endless() -> None:
+def no_time_limit() -> None:
     """Return None: the `TimeLeft` of a search without a time limit."""
 
 
@@ -72,7 +86,7 @@ class Search:
     """
 
     def __init__(
-        self, goal: Goal, file: ScenarioData, first_failure: Broken, time_left: TimeLeft, pool: WorkerPool
+        self, goal: ShrinkGoal, file: ScenarioData, first_failure: CheckFailure, time_left: TimeLeft, pool: WorkerPool
     ) -> None:
         self.file = file
         self.broken = first_failure
@@ -88,8 +102,8 @@ class Search:
         try:
             self._shrink_attack()
             previous_text = ""
-            while text_of(self.file) != previous_text:
-                previous_text = text_of(self.file)
+            while format_scenario_data(self.file) != previous_text:
+                previous_text = format_scenario_data(self.file)
                 self._story()
                 self._reset_settings()
             while self._retry_under_other_seeds():
@@ -99,7 +113,7 @@ class Search:
         except TimeIsOver:
             return False
         finally:
-            self._time_left = endless
+            self._time_left = no_time_limit
         return True
 
     def results(self) -> Iterator[ScenarioData]:
@@ -109,8 +123,8 @@ class Search:
         """
         files = [self.file]
         if self._file_with_load is not None:
-            added_steps = len(items(self.file, "steps")) - len(items(self._file_with_load, "steps"))
-            files = [self._file_with_load] if added_steps > MOST_STEPS_FOR_LOAD else [self.file, self._file_with_load]
+            added_steps = len(list_entries(self.file, "steps")) - len(list_entries(self._file_with_load, "steps"))
+            files = [self._file_with_load] if added_steps > MAX_STEPS_FOR_LOAD else [self.file, self._file_with_load]
         for file in files:
             self.file = file
             self._tidy()
@@ -125,21 +139,25 @@ class Search:
 
         A Byzantine office's choices depend on all that came before, so most such files fail only under another seed.
         """
-        if self._goal.is_timed or self.broken.at_us is None or len(behaviours(self.file)) < 2:
+        if self._goal.is_timed or self.broken.at_us is None or len(list_behaviours(self.file)) < 2:
             return
-        self._minimise(partial(named, section="expect"), partial(_remove_entries, "expect"))
+        self._minimise(partial(list_entry_names, section="expect"), partial(_remove_entries, "expect"))
 
         failure_us = self.broken.at_us or 0
-        fault_starts_us = sorted({length(fault.get("at", "")) for fault in items(self.file, "faults")})
+        fault_starts_us = sorted(
+            {parse_duration_us(fault.get("at", "")) for fault in list_entries(self.file, "faults")}
+        )
         earlier_starts_us = [start_us for start_us in fault_starts_us if 0 < start_us < failure_us]
-        truncated = ended(self.file, min(length(self.file["duration"]), failure_us + _AFTER_FAILURE_US))
+        truncated = end_run_at(self.file, min(parse_duration_us(self.file["duration"]), failure_us + _AFTER_FAILURE_US))
         for start_us in reversed(earlier_starts_us[-3:]):
-            if self._try_candidates({**begun(truncated, start_us), "seed": str(seed)} for seed in _SEEDS_FOR_ATTACKS):
+            if self._try_candidates(
+                {**begin_run_at(truncated, start_us), "seed": str(seed)} for seed in _SEEDS_FOR_ATTACKS
+            ):
                 break
         else:
             self._try_candidates([truncated])
 
-        for behaviour in reversed(behaviours(self.file)):
+        for behaviour in reversed(list_behaviours(self.file)):
             candidate = without_behaviours(self.file, [behaviour])
             self._try_candidates({**candidate, "seed": str(seed)} for seed in (self._seed, *OTHER_SEEDS))
 
@@ -147,48 +165,48 @@ class Search:
         """Remove events and participants. Shorten the run first, which speeds up all later attempts."""
         self._end_early()
         for section in ("expect", "faults", "load", "steps", "ledgers", "links", "holdings"):
-            self._minimise(partial(named, section=section), partial(_remove_entries, section))
-        self._minimise(behaviours, without_behaviours)
+            self._minimise(partial(list_entry_names, section=section), partial(_remove_entries, section))
+        self._minimise(list_behaviours, without_behaviours)
         self._end_early()
         self._load_as_steps()
         for section in ("steps", "offices", "faults", "parties"):
-            self._minimise(partial(named, section=section), partial(_remove_entries, section))
+            self._minimise(partial(list_entry_names, section=section), partial(_remove_entries, section))
 
     def _reset_settings(self) -> None:
         """Reset settings to their defaults, except those that a deadline depends on."""
         if self._goal.is_timed:
-            self._minimise(harmless, _without_paths)
+            self._minimise(list_timing_neutral_paths, _without_paths)
             return
-        self._minimise(optional, _without_paths)
+        self._minimise(list_optional_paths, _without_paths)
         for to_us in ROUND_TO:
-            self._try_candidates([rounded(self.file, times(self.file), to_us)])
-            for path in times(self.file):
-                self._try_candidates([rounded(self.file, [path], to_us)])
+            self._try_candidates([round_times(self.file, list_fractional_times(self.file), to_us)])
+            for path in list_fractional_times(self.file):
+                self._try_candidates([round_times(self.file, [path], to_us)])
 
     def _tidy(self) -> None:
         """Tidy the file, and let it pass once the bug is fixed: give it enough time and name the check."""
         self._try_candidates([{key: value for key, value in self.file.items() if value not in ([], {})}])
-        self._try_candidates([short_names(self.file)])
+        self._try_candidates([shorten_ids(self.file)])
         if not self._goal.is_timed:
-            duration_us = length(self.file["duration"])
+            duration_us = parse_duration_us(self.file["duration"])
             self._try_candidates(
                 {**self.file, "duration": f"{end_s} s"} for end_s in (30, 10, 5, 2) if end_s * SECOND > duration_us
             )
-        if self._goal.check not in {CRASH, *named(self.file, "expect")}:
+        if self._goal.check not in {CRASH, *list_entry_names(self.file, "expect")}:
             # A built-in guarantee passes when it has nothing to check. A named one is NOT TESTED instead.
             expectation: YamlValue = {"id": self._goal.check, "always": self._goal.check}
-            self._try_candidates([{**self.file, "expect": [*items(self.file, "expect"), expectation]}])
+            self._try_candidates([{**self.file, "expect": [*list_entries(self.file, "expect"), expectation]}])
         self._drop_defaults()
 
     def _drop_defaults(self) -> None:
         """Remove whatever the loader would fill in by itself. This needs no run."""
 
         def resolve(file: ScenarioData) -> ScenarioData | None:
-            scenario = read(self._goal, text_of(file))
-            return None if scenario is None else file_of(dump_resolved_yaml(scenario))
+            scenario = load_candidate(self._goal, format_scenario_data(file))
+            return None if scenario is None else parse_scenario_data(dump_resolved_yaml(scenario))
 
         resolved_file = resolve(self.file)
-        for shorten in abbreviations(self.file):
+        for shorten in list_abbreviations(self.file):
             file = shorten(self.file)
             if file != self.file and resolve(file) == resolved_file:
                 self.file = file
@@ -197,32 +215,36 @@ class Search:
         """End the run soon after the failure."""
         if self._goal.check in {CRASH, PLUGIN_CRASH}:
             # A crash has no time, so halve the run while it still crashes.
-            while half_s := length(self.file["duration"]) // SECOND // 2:
-                if not self._try_candidates([ended(self.file, half_s * SECOND)]):
+            while half_s := parse_duration_us(self.file["duration"]) // SECOND // 2:
+                if not self._try_candidates([end_run_at(self.file, half_s * SECOND)]):
                     break
         if self._goal.is_timed or self.broken.at_us is None:
             return
         ends_us = [self.broken.at_us // unit * unit + unit for unit in (100 * MILLISECOND, SECOND)]
-        self._try_candidates(ended(self.file, end_us) for end_us in ends_us if end_us < length(self.file["duration"]))
+        self._try_candidates(
+            end_run_at(self.file, end_us) for end_us in ends_us if end_us < parse_duration_us(self.file["duration"])
+        )
 
     def _load_as_steps(self) -> None:
         """Try to replace the load by a step for each of its filings."""
-        scenario = read(self._goal, text_of(self.file))
+        scenario = load_candidate(self._goal, format_scenario_data(self.file))
         if scenario is None or not scenario.load or self._goal.check in {CRASH, PLUGIN_CRASH}:
             return
         self._check_time_left()
         file_with_load = self.file
         result = run(scenario, signatures=self._goal.signatures, keep_messages=False, measured=False)
         events = (event for part in result.parts.values() or (result,) for _, event in part.trace)
-        if self._try_candidates([filed(self.file, [event for event in events if isinstance(event, Requested)])]):
+        if self._try_candidates(
+            [convert_load_to_steps(self.file, [event for event in events if isinstance(event, Requested)])]
+        ):
             self._file_with_load = file_with_load
 
     def _retry_under_other_seeds(self) -> bool:
         """Try to remove one more office, fault or step under other seeds. Return False if none can go."""
         return self._try_candidates(
             {**_remove_entries(section, self.file, [name]), "seed": str(seed)}
-            for section in ("offices", *STORY[:2])
-            for name in named(self.file, section)
+            for section in ("offices", *SECTIONS_WITH_IDS[:2])
+            for name in list_entry_names(self.file, section)
             for seed in OTHER_SEEDS
         )
 
@@ -266,9 +288,9 @@ class Search:
 
     def _skip_known(self, candidates: Iterator[tuple[int, ScenarioData]]) -> Iterator[tuple[int, ScenarioData, str]]:
         """Yield each candidate with its text, unless it is the current file or was rejected before."""
-        current_text = text_of(self.file)
+        current_text = format_scenario_data(self.file)
         for index, file in candidates:
-            text = text_of(file)
+            text = format_scenario_data(file)
             if text != current_text and text not in self._rejected_texts:
                 yield index, file, text
 
@@ -281,12 +303,12 @@ class Search:
 
 
 def _remove_entries(section: str, file: ScenarioData, names: Sequence[str]) -> ScenarioData:
-    return without(file, section, names) if section in file else file
+    return without_entries(file, section, names) if section in file else file
 
 
 def _without_paths(file: ScenarioData, paths: Sequence[tuple[str | int, ...]]) -> ScenarioData:
     return without_keys(file, paths)
 
 
-def _run_candidate(goal: Goal, text_and_time: tuple[str, Micros | None]) -> Broken | None:
-    return breaks(goal, *text_and_time)
+def _run_candidate(goal: ShrinkGoal, text_and_time: tuple[str, Micros | None]) -> CheckFailure | None:
+    return reproduce_failure(goal, *text_and_time)

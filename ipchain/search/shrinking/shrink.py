@@ -20,35 +20,42 @@ from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.runner import Signatures
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.problems import InvalidValue
-from ipchain.scenario.completing.captions import fault_caption, step_caption
-from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.describing.writer import dump_resolved_yaml, files_beside
+from ipchain.scenario.completing.captions import format_fault_caption, format_step_caption
+from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.describing.writer import dump_resolved_yaml, list_companion_files
 from ipchain.scenario.files import SUFFIX
-from ipchain.scenario.loader import text_of as source_of
+from ipchain.scenario.loader import to_scenario_text as source_of
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.yaml.values import duration
-from ipchain.scenario_driver.random_faults import with_chaos
-from ipchain.search.shrinking.plain_data import ScenarioData, YamlValue, file_of, items, named, text_of
-from ipchain.search.shrinking.reductions import ended, without
+from ipchain.scenario.yaml.values import parse_duration
+from ipchain.scenario_driver.random_faults import expand_random_faults
+from ipchain.search.shrinking.plain_data import (
+    ScenarioData,
+    YamlValue,
+    format_scenario_data,
+    list_entries,
+    list_entry_names,
+    parse_scenario_data,
+)
+from ipchain.search.shrinking.reductions import end_run_at, without_entries
 from ipchain.search.shrinking.reproduction import (
     CRASH,
     PLUGIN_CRASH,
-    Broken,
-    Goal,
-    breaks,
-    failure,
+    CheckFailure,
+    ShrinkGoal,
     is_fair,
     is_timed,
-    read,
+    load_candidate,
+    reproduce_failure,
+    run_for_failure,
 )
-from ipchain.search.shrinking.search import Search, TimeLeft, endless
+from ipchain.search.shrinking.search import Search, TimeLeft, no_time_limit
 from ipchain.version import VERSION
 
-EVERYWHERE: Final = WorkerPool()
+DEFAULT_POOL: Final = WorkerPool()
 
 
 @dataclass(frozen=True, slots=True)
-class Size:
+class ScenarioSize:
     """The size of a scenario. `filings` counts those of the load only."""
 
     offices: int
@@ -63,7 +70,7 @@ class Size:
 
 
 @dataclass(frozen=True, slots=True)
-class Shrunk:
+class ShrunkScenario:
     """The smallest scenario found that breaks `check`, with the message `observed`.
 
     `body` is the file without its header, and `outline` its digest without times and seed. `played` counts the
@@ -75,8 +82,8 @@ class Shrunk:
     observed: str
     body: str
     outline: str
-    before: Size
-    after: Size
+    before: ScenarioSize
+    after: ScenarioSize
     origin: str
     played: int
     is_whole: bool
@@ -123,25 +130,25 @@ def shrink(
     scenario: Scenario,
     check: str = "",
     *,
-    left: TimeLeft = endless,
-    where: WorkerPool = EVERYWHERE,
+    left: TimeLeft = no_time_limit,
+    where: WorkerPool = DEFAULT_POOL,
     signatures: Signatures = "ideal",
-) -> Shrunk | None:
+) -> ShrunkScenario | None:
     """Shrink the scenario for this check, or for the earliest failing `must`. Return None if nothing fails.
 
     When no time is `left`, return the smallest scenario so far. The candidates run in the worker pool `where`.
     """
     original = scenario
-    scenario = with_chaos(scenario)
-    first_failure = failure(scenario, check, signatures)
+    scenario = expand_random_faults(scenario)
+    first_failure = run_for_failure(scenario, check, signatures)
     if first_failure is None:
         return None
 
     may_choose_check = not check
     check = first_failure.check
     text = replace(source_of(scenario, allow_large=True), overrides=())
-    goal = Goal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
-    file = file_of(dump_resolved_yaml(_without_generated_captions(scenario)))
+    goal = ShrinkGoal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
+    file = parse_scenario_data(dump_resolved_yaml(_without_generated_captions(scenario)))
     for key in ("ask", "answers"):  # they belong to the title
         file.pop(key, None)
 
@@ -150,7 +157,7 @@ def shrink(
         if earlier_failure is not None:
             file, first_failure = earlier_failure
             check = first_failure.check
-            goal = Goal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed=False)
+            goal = ShrinkGoal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed=False)
             original = replace(original, source=b"")  # the original file would end with the exception
     file["title"] = json.dumps(f"Breaks {check}")
 
@@ -159,49 +166,54 @@ def shrink(
     max_bytes = len(source.encode()) or sys.maxsize
     with search.workers:
         is_complete = search.shrink()
-        bodies = map(text_of, search.results())
+        bodies = map(format_scenario_data, search.results())
         body = next((candidate for candidate in bodies if len(candidate.encode()) <= max_bytes), source)
 
     # The result must fail twice, with the same trace.
-    first_run = breaks(goal, body)
-    second_run = breaks(goal, body)
-    small_scenario = read(goal, body)
+    first_run = reproduce_failure(goal, body)
+    second_run = reproduce_failure(goal, body)
+    small_scenario = load_candidate(goal, body)
     if small_scenario is None or first_run is None or second_run is None or first_run.digest != second_run.digest:
         raise InvariantViolation("shrinking.breaks-again", first=first_run, second=second_run, scenario=body)
-    return Shrunk(
+    return ShrunkScenario(
         check=check,
         observed=first_run.observed,
         body=body,
-        outline=outline(check, file_of(body)),
-        before=size_of(scenario),
-        after=size_of(with_chaos(small_scenario)),
+        outline=hash_outline(check, parse_scenario_data(body)),
+        before=measure_scenario(scenario),
+        after=measure_scenario(expand_random_faults(small_scenario)),
         origin=f"{scenario.name}{SUFFIX}, seed {scenario.seed}",
         played=search.played,
         is_whole=is_complete,
         most_bytes=max_bytes,
-        inputs=files_beside(small_scenario) if small_scenario.plugins else small_scenario.beside,
+        inputs=list_companion_files(small_scenario) if small_scenario.plugins else small_scenario.beside,
     )
 
 
 def _find_failure_before_crash(
-    goal: Goal, file: ScenarioData, scenario: Scenario, time_left: TimeLeft
-) -> tuple[ScenarioData, Broken] | None:
+    goal: ShrinkGoal, file: ScenarioData, scenario: Scenario, time_left: TimeLeft
+) -> tuple[ScenarioData, CheckFailure] | None:
     """Find by bisection a shorter run in which a guarantee breaks before the exception, which hides all verdicts.
 
     Return its file and failure, or None if there is none.
     """
-    file = {**file, "expect": [entry for entry in items(file, "expect") if "always" in entry and "within" not in entry]}
+    file = {
+        **file,
+        "expect": [entry for entry in list_entries(file, "expect") if "always" in entry and "within" not in entry],
+    }
     passes_us = 0
     crashes_us = scenario.duration_us
     while crashes_us - passes_us > MILLISECOND and time_left() != 0:
         end_us = (passes_us + crashes_us) // 2
-        truncated = ended(file, end_us)
+        truncated = end_run_at(file, end_us)
         # Also remove whatever refers to a step or fault that was cut off.
         for section in sorted(file.keys() & {"steps", "faults"}):
-            truncated = without(truncated, section, {*named(file, section)} - {*named(truncated, section)})
+            truncated = without_entries(
+                truncated, section, {*list_entry_names(file, section)} - {*list_entry_names(truncated, section)}
+            )
 
-        candidate = read(goal, text_of(truncated))
-        new_failure = None if candidate is None else failure(candidate, "", goal.signatures)
+        candidate = load_candidate(goal, format_scenario_data(truncated))
+        new_failure = None if candidate is None else run_for_failure(candidate, "", goal.signatures)
         if new_failure is None:
             passes_us = end_us
         elif new_failure.check == goal.check:
@@ -213,47 +225,50 @@ def _find_failure_before_crash(
     return None
 
 
-def _get_self_contained_source(scenario: Scenario, goal: Goal) -> str:
+def _get_self_contained_source(scenario: Scenario, goal: ShrinkGoal) -> str:
     """Return the original file if it alone describes this run, else an empty string.
 
     The shrunk file is never longer than this one.
     """
     source = scenario.source.decode(errors="replace")
-    reloaded = read(goal, source)
-    if reloaded is None or reloaded.compare is not None or "extends" in file_of(source):
+    reloaded = load_candidate(goal, source)
+    if reloaded is None or reloaded.compare is not None or "extends" in parse_scenario_data(source):
         return ""
-    if file_of(dump_resolved_yaml(replace(reloaded, seed=scenario.seed))) != file_of(dump_resolved_yaml(scenario)):
+    if parse_scenario_data(dump_resolved_yaml(replace(reloaded, seed=scenario.seed))) != parse_scenario_data(
+        dump_resolved_yaml(scenario)
+    ):
         return ""
     if reloaded.seed == scenario.seed:
         return source
-    return text_of({**file_of(source), "seed": str(scenario.seed)})
+    return format_scenario_data({**parse_scenario_data(source), "seed": str(scenario.seed)})
 
 
-def size_of(scenario: Scenario) -> Size:
+def measure_scenario(scenario: Scenario) -> ScenarioSize:
     """Count offices, steps, faults and filings."""
     filings = sum(
         load.rate * (1 if load.shared else len(load.at_offices)) * (load.until_us - load.from_us) / SECOND
         for load in scenario.load
     )
-    return Size(len(scenario.offices), len(scenario.steps), len(scenario.faults), ceil(filings))
+    return ScenarioSize(len(scenario.offices), len(scenario.steps), len(scenario.faults), ceil(filings))
 
 
 def _without_generated_captions(scenario: Scenario) -> Scenario:
     """Drop generated captions, which may name offices that are removed later."""
-    names = Names(
+    names = DisplayNames(
         {office.code: office.name for office in scenario.offices}, {party.id: party.name for party in scenario.parties}
     )
     steps = tuple(
-        replace(step, say="") if step.say == step_caption(step.verb, step.act, names, step.readers) else step
+        replace(step, say="") if step.say == format_step_caption(step.verb, step.act, names, step.readers) else step
         for step in scenario.steps
     )
     faults = tuple(
-        replace(fault, say="") if fault.say == fault_caption(fault, names) else fault for fault in scenario.faults
+        replace(fault, say="") if fault.say == format_fault_caption(fault, names) else fault
+        for fault in scenario.faults
     )
     return replace(scenario, steps=steps, faults=faults)
 
 
-def outline(check: str, file: ScenarioData) -> str:
+def hash_outline(check: str, file: ScenarioData) -> str:
     """Hash the check and the file, ignoring its title, seed, times and durations."""
     content = {key: _without_times(value) for key, value in file.items() if key not in {"seed", "duration", "title"}}
     return hashlib.sha256(json.dumps([check, content], sort_keys=True).encode()).hexdigest()
@@ -265,5 +280,5 @@ def _without_times(value: YamlValue) -> YamlValue:
         return [_without_times(child) for child in value]
     if isinstance(value, dict):
         return {key: _without_times(child) for key, child in value.items()}
-    is_duration = not value.startswith('"') and not isinstance(duration(value), InvalidValue)
+    is_duration = not value.startswith('"') and not isinstance(parse_duration(value), InvalidValue)
     return "a while" if is_duration else value

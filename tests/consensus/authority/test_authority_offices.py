@@ -9,7 +9,12 @@ import pytest
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.settings import AuthoritySettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
 from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, MINUTE, SECOND
 from ipchain.scenario.loader import load
@@ -91,7 +96,7 @@ def test_offices_that_all_restart_while_they_are_cut_off_from_one_another_go_on_
 
 def test_an_office_whose_peers_gave_the_lap_up_does_not_fill_it_alone():
     """All remaining turns are its own, so it could sign a thousand empty blocks at once."""
-    offices = office_codes(3)
+    offices = generate_office_codes(3)
     first, leader = (offices[0],), TargetRole("leader")
     faults = (
         ("crash", Crash(leader), 4_622_514, 2_293_000),
@@ -103,16 +108,16 @@ def test_an_office_whose_peers_gave_the_lap_up_does_not_fill_it_alone():
         ("partition", Partition(isolate=leader), 13_851_514, 2_732_000),
         ("pause", Pause(leader), 17_107_514, 2_322_000),
     )
-    network = uniform_network(
+    network = build_uniform_network(
         34 * MILLISECOND, jitter_us=11_900, shape="uniform", duplicate=Fraction(1, 5), disk_us=2 * MILLISECOND
     )
-    scenario = generated_scenario(
+    scenario = generate_scenario(
         AuthoritySettings(spacing=Fraction(0), block_interval_us=0),
         offices,
         network,
         seed=5_158,
         duration_us=20 * SECOND,
-        load=(filings(Fraction(1, 2), offices, 0, 20 * SECOND),),
+        load=(build_filing_load(Fraction(1, 2), offices, 0, 20 * SECOND),),
         faults=tuple(
             Fault(f"fault-{number}", kind, what, from_us, None, for_us, "", 0)
             for number, (kind, what, from_us, for_us) in enumerate(faults)

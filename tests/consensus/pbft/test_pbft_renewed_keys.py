@@ -9,14 +9,19 @@ from pbft_network import MS, OFFICES, Net
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
-from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
-from ipchain.identity.key_history import changed, first_keys
+from ipchain.experiment.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
+from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_history import apply_key_change, build_initial_key_history
 from ipchain.identity.office_signer import OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Member, Membership
 from ipchain.identity.secret import Secret
-from ipchain.interop.certificate import ISSUER_NOT_SIGNED, PURPOSE, check, vouch
+from ipchain.interop.certificate import ISSUER_NOT_SIGNED, PURPOSE, check_certificate, vouch
 from ipchain.ledger.block import Batch
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.transaction import Transaction, sign
@@ -46,7 +51,7 @@ def public_key(office, role, number=0):
 
 
 def beginning(offices):
-    return first_keys(
+    return build_initial_key_history(
         NETWORK, {office: PublicKeys(*(public_key(office, role) for role in KeyRole)) for office in offices}
     )
 
@@ -57,8 +62,8 @@ def all_renewed(offices, after):
     for office in offices:
         for role in (CONSENSUS, EVENT):
             change = RotateKey(office, role, public_key(office, role), public_key(office, role, 1))
-            by_old, by_new = (signature_of(change, NETWORK, office, secret(office, role, one)) for one in (0, 1))
-            history, reason = changed(history, SignedChange(change, by_old, by_new), after, after + 1)
+            by_old, by_new = (sign_key_change(change, NETWORK, office, secret(office, role, one)) for one in (0, 1))
+            history, reason = apply_key_change(history, SignedChange(change, by_old, by_new), after, after + 1)
             assert reason == ""
     return history
 
@@ -138,14 +143,14 @@ def test_a_thief_enters_nothing_with_a_replaced_event_key():
 
 def played(model, monkeypatch=None):
     """A short run of four offices; with a monkeypatch each has the keys of a real office."""
-    offices = office_codes(4)
+    offices = generate_office_codes(4)
     if monkeypatch is not None:
         pair = signers(offices), beginning(offices).verifier_at(0)
-        monkeypatch.setattr("ipchain.simulation.world.signers_and_verifier", lambda *_: pair)
+        monkeypatch.setattr("ipchain.simulation.world.build_signers_and_verifier", lambda *_: pair)
     settings = {"raft": RaftSettings(), "pbft": PbftSettings()}[model]
-    load = (filings(Fraction(2), offices, 0, 3 * SECOND),)
-    network = uniform_network(20 * MILLISECOND)
-    made = SimulatedWorld(generated_scenario(settings, offices, network, seed=3, duration_us=15 * SECOND, load=load))
+    load = (build_filing_load(Fraction(2), offices, 0, 3 * SECOND),)
+    network = build_uniform_network(20 * MILLISECOND)
+    made = SimulatedWorld(generate_scenario(settings, offices, network, seed=3, duration_us=15 * SECOND, load=load))
     made.run()
     return made
 
@@ -164,7 +169,7 @@ def test_offices_with_several_keys_each_leave_the_same_ledger_as_with_ideal_sign
 def test_an_old_entry_is_certified_under_the_new_keys(model, monkeypatch):
     """The entry and its quorum keep the keys they were signed with; the issuer signs with the key of today."""
     office = played(model, monkeypatch).hosts["X01"].office
-    offices = office_codes(4)
+    offices = generate_office_codes(4)
     entry = next(entry.content for block in office.decisions.chain for entry in block.batch.entries)
     old = office.certify(decode_action(entry.kind, entry.payload).right, date(2026, 1, 1))
     renewed = signers(offices, 1)
@@ -176,7 +181,7 @@ def test_an_old_entry_is_certified_under_the_new_keys(model, monkeypatch):
     needs_quorum = model == "pbft"
 
     def reason(certificate, verifier):
-        return check(certificate, members, verifier, Chain(), needs_quorum=needs_quorum)
+        return check_certificate(certificate, members, verifier, Chain(), needs_quorum=needs_quorum)
 
     before, after = beginning(offices).verifier_at(0), all_renewed(offices, office.height).verifier_at(99)
     assert [reason(old, before), reason(new, before)] == ["", ISSUER_NOT_SIGNED]

@@ -6,16 +6,16 @@ Each verb, such as `register` or `assign`, is declared by one `word.StepWord` in
 """
 
 from ipchain.scenario.sections.steps.challenges import Challenge, Decide, Examine, Use
-from ipchain.scenario.sections.steps.completion import with_joint_sales, with_played_duties, with_stated_facts
+from ipchain.scenario.sections.steps.completion import add_joint_assignments, add_stated_facts, add_tracked_duties
 from ipchain.scenario.sections.steps.crossings import Move, Recognise
 from ipchain.scenario.sections.steps.deposits import Confidential, Death, Deposit, OnDeposit, Prove
 from ipchain.scenario.sections.steps.duties import Pay
-from ipchain.scenario.sections.steps.ids import generated_id, with_ids
+from ipchain.scenario.sections.steps.ids import assign_ids, generate_id
 from ipchain.scenario.sections.steps.interests import Insolvency, OfHolder, Pledge
-from ipchain.scenario.sections.steps.loads import LOAD, LOAD_WORDS, Load, load_lines, parse_load
+from ipchain.scenario.sections.steps.loads import LOAD, LOAD_WORDS, Load, parse_load, write_load_lines
 from ipchain.scenario.sections.steps.members import (
     KEY_ROLE,
-    RESULTS,
+    VOTE_RESULTS,
     NewStore,
     Propose,
     Refound,
@@ -26,38 +26,38 @@ from ipchain.scenario.sections.steps.members import (
 from ipchain.scenario.sections.steps.queries import Certify, Disclose, Query, Verify
 from ipchain.scenario.sections.steps.rights import Assign, Extend, License, Register, Simple
 from ipchain.scenario.sections.steps.step import (
-    ENTERS_NOTHING,
     OUTCOME_WORDS,
-    OUTCOMES,
+    OUTCOMES_BY_VERB,
     REACHES,
     STEP,
-    WORDS,
+    STEP_VERBS,
+    VERBS_WITHOUT_ENTRY,
     Jump,
     Reaches,
     RightAct,
     Step,
     StepAction,
     Verb,
-    deals_of,
+    build_step_request,
+    group_steps_by_deal,
     parse_steps,
-    request_of,
-    step_lines,
+    write_step_lines,
 )
-from ipchain.scenario.sections.steps.word import KINDS, ON_LEDGER
+from ipchain.scenario.sections.steps.word import ON_LEDGER, RIGHT_KIND_WORDS
 
 __all__ = [
-    "ENTERS_NOTHING",
     "KEY_ROLE",
-    "KINDS",
     "LOAD",
     "LOAD_WORDS",
     "ON_LEDGER",
-    "OUTCOMES",
+    "OUTCOMES_BY_VERB",
     "OUTCOME_WORDS",
     "REACHES",
-    "RESULTS",
+    "RIGHT_KIND_WORDS",
     "STEP",
-    "WORDS",
+    "STEP_VERBS",
+    "VERBS_WITHOUT_ENTRY",
+    "VOTE_RESULTS",
     "Assign",
     "Certify",
     "Challenge",
@@ -95,15 +95,15 @@ __all__ = [
     "Verb",
     "Verify",
     "Vote",
-    "deals_of",
-    "generated_id",
-    "load_lines",
+    "add_joint_assignments",
+    "add_stated_facts",
+    "add_tracked_duties",
+    "assign_ids",
+    "build_step_request",
+    "generate_id",
+    "group_steps_by_deal",
     "parse_load",
     "parse_steps",
-    "request_of",
-    "step_lines",
-    "with_ids",
-    "with_joint_sales",
-    "with_played_duties",
-    "with_stated_facts",
+    "write_load_lines",
+    "write_step_lines",
 ]

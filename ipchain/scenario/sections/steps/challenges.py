@@ -13,9 +13,17 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import has_errors
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
-from ipchain.scenario.reading.binding import Context, Fields, Key, OneOf, Scalar, dataclass_key
+from ipchain.scenario.reading.binding import Context, Fields, Key, OneOf, Scalar, make_dataclass_key
 from ipchain.scenario.reading.parsed import ParsedMapping
-from ipchain.scenario.sections.steps.word import AT_OFFICE, GROUNDS, NEW_PART_OF, PART_OF, RIGHT, StepWord, ordinal
+from ipchain.scenario.sections.steps.word import (
+    AT_OFFICE,
+    GROUNDS,
+    PART_OF,
+    PART_OF_SINCE_2027,
+    RIGHT,
+    StepWord,
+    encode_day,
+)
 from ipchain.structs import replaceable
 
 
@@ -113,9 +121,9 @@ _GROUND: Final = OneOf(
     remedies=dict.fromkeys(("absolute", "descriptive", "generic"), "write 'ground: invalidity, absolute: yes'"),
 )
 
-DECISIONS: Final = (
+CHALLENGE_VERBS: Final = (
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "decide",
             Decide,
             "an office or its court decides a challenge, or an application",
@@ -130,13 +138,13 @@ DECISIONS: Final = (
                 default="what is pending",
                 since=EDITION_2027,
             ),
-            NEW_PART_OF,
+            PART_OF_SINCE_2027,
             check=_check_decide,
         ),
         action=lambda act: actions.Decide(act.right, act.upheld, act.grounds, act.challenge, act.part_of),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "challenge",
             Challenge,
             "a party attacks a right: opposition, revocation, invalidity or a claim to the title",
@@ -154,7 +162,7 @@ DECISIONS: Final = (
         outcomes=("pending", "refused"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "advertise",
             Examine,
             "an office publishes a right for opposition; without this step it does so at once",
@@ -166,11 +174,11 @@ DECISIONS: Final = (
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key("grant", Examine, "an office grants an application", RIGHT, AT_OFFICE, since=EDITION_2027),
+        make_dataclass_key("grant", Examine, "an office grants an application", RIGHT, AT_OFFICE, since=EDITION_2027),
         action=lambda act: actions.Grant(act.right),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "refuse",
             Examine,
             "an office refuses an application",
@@ -183,7 +191,7 @@ DECISIONS: Final = (
         action=lambda act: actions.Refuse(act.right, act.part_of, act.grounds),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "use",
             Use,
             "an office records that a mark was used, which saves it from revocation",
@@ -194,6 +202,6 @@ DECISIONS: Final = (
             Key("day", Scalar("date"), "when it was used", default="the day of submission"),
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Use(act.right, PartyId(act.by or ""), act.part_of, ordinal(act.day)),
+        action=lambda act: actions.Use(act.right, PartyId(act.by or ""), act.part_of, encode_day(act.day)),
     ),
 )

@@ -13,7 +13,7 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Awaits, Homes
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE
-from ipchain.rights.law import TABLES, law_in
+from ipchain.rights.law import LIFE_CYCLE_TABLES, parse_law_version
 from ipchain.rights.parts import ADVERTISE, GRANT
 from ipchain.rights.patent import PATENT
 from ipchain.scenario.sections.steps.challenges import Examine
@@ -26,7 +26,7 @@ _USUAL_DUTIES: Final = (ANNUAL_FEE, RENEWAL_FEE, DECLARATION)
 """The duties that come with a filing. An extension fee comes with a deferment."""
 
 
-def with_joint_sales(steps: Sequence[Step]) -> tuple[Step, ...]:
+def add_joint_assignments(steps: Sequence[Step]) -> tuple[Step, ...]:
     """Add to each assignment the other rights that its deal assigns with the same office, parties and share."""
     rights_by_terms: dict[tuple[object, ...], list[RightId]] = {}
     for step in steps:
@@ -47,7 +47,7 @@ def _get_deal_terms(act: Assign) -> tuple[object, ...]:
     return act.deal, act.at_office, act.assignor, act.assignee, act.share
 
 
-def with_played_duties(steps: Sequence[Step], *, is_older_law: bool = False) -> tuple[Step, ...]:
+def add_tracked_duties(steps: Sequence[Step], *, is_older_law: bool = False) -> tuple[Step, ...]:
     """Add to each filing the duties that the ledger must track. All other duties count as paid.
 
     These are the duties that some step pays and, with `fees: played`, the usual duties at every office of the right.
@@ -85,12 +85,12 @@ def with_played_duties(steps: Sequence[Step], *, is_older_law: bool = False) -> 
 def _find_motion_for_duties(steps: Sequence[Step]) -> int:
     """Return the index of the first motion for a law that has duties, or the number of steps if there is none."""
     for index, step in enumerate(steps):
-        if clauses.DUTIES.is_in(law_in(step.proposed_version)):
+        if clauses.DUTIES.is_in(parse_law_version(step.proposed_version)):
             return index
     return len(steps)
 
 
-def with_stated_facts(steps: Sequence[Step], law: str, outsiders: Mapping[PartyId, str]) -> tuple[Step, ...]:
+def add_stated_facts(steps: Sequence[Step], law: str, outsiders: Mapping[PartyId, str]) -> tuple[Step, ...]:
     """Add to filings and extensions the offices that advertise or grant the right in a step of their own.
 
     `outsiders` maps the parties whom a treaty may exclude to their home states. Extensions and assignments state the
@@ -109,14 +109,14 @@ def with_stated_facts(steps: Sequence[Step], law: str, outsiders: Mapping[PartyI
             completed_steps.append(_add_facts(step, awaits, homes))
         else:
             completed_steps.append(step)
-        newest_law = max(newest_law, law_in(step.proposed_version))
+        newest_law = max(newest_law, parse_law_version(step.proposed_version))
     return tuple(completed_steps)
 
 
 def _collect_awaited_acts(steps: Sequence[Step]) -> dict[str, list[tuple[OfficeId, str]]]:
     """List for each right the offices that advertise or grant it, each with that verb. Skip grants of patents."""
     filings = (step.act for step in steps if isinstance(step.act, Register))
-    patents = {filing.right for filing in filings if TABLES[filing.kind] is PATENT}
+    patents = {filing.right for filing in filings if LIFE_CYCLE_TABLES[filing.kind] is PATENT}
 
     awaited_acts: dict[str, list[tuple[OfficeId, str]]] = {}
     for step in steps:

@@ -10,7 +10,7 @@ from ipchain.scenario.reading.binding import (
     Fields,
     Key,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord
@@ -49,9 +49,9 @@ def _check_recognise(_fields: Fields, details: ParsedMapping, context: Context) 
         context.report.add("E203", details.spot, "it does not say what is shown", note)
 
 
-CROSSINGS: Final = (
+CROSS_LEDGER_VERBS: Final = (
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "recognise",
             Recognise,
             "an office judges a licence or a decision of another ledger by its own law",
@@ -64,7 +64,7 @@ CROSSINGS: Final = (
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "move",
             Move,
             "the record of title goes to an office of another ledger",

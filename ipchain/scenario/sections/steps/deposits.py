@@ -14,7 +14,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.identity.confidential import MOST_TEXT_BYTES, buckets_of, stand_in
+from ipchain.identity.confidential import MAX_TEXT_BYTES, count_buckets, make_placeholder_text
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027
@@ -27,11 +27,11 @@ from ipchain.scenario.reading.binding import (
     ListOf,
     OneOf,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
     write_fields,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord, ordinal
+from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord, encode_day
 from ipchain.scenario.yaml.writing import format_inline_list
 from ipchain.structs import replaceable
 
@@ -95,7 +95,7 @@ class Death(Struct, frozen=True):
 
 DepositAct = Deposit | OnDeposit | Death
 
-_MAX_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
+_MAX_BUCKETS: Final = count_buckets("x" * MAX_TEXT_BYTES)
 _READERS: Final = Key("to", ListOf(Scalar("office")), "the offices that may read it, and no others", required=True)
 _TEXT_KEYS: Final = (
     Key("text", Scalar("text"), "the text, of at most 2,000 bytes; no file of a run shows it"),
@@ -120,7 +120,7 @@ ALTERED: Final = Key("altered", Scalar("yes-no"), "the text was replaced after i
 CONTENTS_OF: Final = Key("contents_of", Scalar("step"), "the step with the confidential text", required=True)
 
 
-def text_in(block: ParsedMapping, report: ProblemReport, *, is_deposit: bool) -> Confidential | None:
+def read_confidential_block(block: ParsedMapping, report: ProblemReport, *, is_deposit: bool) -> Confidential | None:
     """Read a confidential text with its readers and terms. Return None if it is missing or invalid."""
     readers = tuple(OfficeId(code) for code in dict.fromkeys(block.values("to", str)))
     text = _read_text(block, report)
@@ -142,8 +142,8 @@ def _read_text(block: ParsedMapping, report: ProblemReport) -> str | None:
 
     text = block.get("text", str)
     size_bytes = 0 if text is None else len(text.encode())
-    if size_bytes > MOST_TEXT_BYTES:
-        message = f"this text has {size_bytes:,} bytes; {MOST_TEXT_BYTES:,} are allowed"
+    if size_bytes > MAX_TEXT_BYTES:
+        message = f"this text has {size_bytes:,} bytes; {MAX_TEXT_BYTES:,} are allowed"
         report.add("E302", block.fields["text"].spot, message, "name a longer document by its digest")
         return None
 
@@ -154,20 +154,20 @@ def _read_text(block: ParsedMapping, report: ProblemReport) -> str | None:
         message = f"no text has the length {buckets}"
         report.add("E302", block.fields["withheld"].spot, message, f"write a number from 1 to {_MAX_BUCKETS}")
         return None
-    return stand_in(buckets)
+    return make_placeholder_text(buckets)
 
 
-def withheld_keys(confidential: Confidential) -> dict[str, str]:
+def format_withheld_text(confidential: Confidential) -> dict[str, str]:
     """Format the keys of a confidential text as YAML, with its padded length in place of the text.
 
     A simulation depends only on that length, so the written scenario gives the same trace.
     """
-    padded_length = str(buckets_of(confidential.text))
+    padded_length = str(count_buckets(confidential.text))
     terms = write_fields(_DEPOSIT_TERMS, confidential)
     return {"to": format_inline_list(confidential.readers), "withheld": padded_length, **terms}
 
 
-def first_dated(top: ParsedMapping) -> set[str]:
+def find_unfiled_rights(top: ParsedMapping) -> set[str]:
     """Find the works and trade secrets that a step deposits but no step files.
 
     The result is empty if the scenario has `holdings`, which may bring these rights to the ledger.
@@ -209,9 +209,9 @@ _DEPOSIT_KINDS: Final = OneOf(
     },
 )
 
-DEPOSITS: Final = (
+DEPOSIT_STEP_VERBS: Final = (
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "deposit",
             Deposit,
             "an office dates a text; only its fingerprint goes on the ledger",
@@ -229,7 +229,7 @@ DEPOSITS: Final = (
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "publish",
             OnDeposit,
             "the depositing office opens a deposit to everybody",
@@ -242,7 +242,7 @@ DEPOSITS: Final = (
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "erase",
             OnDeposit,
             "the depositing office or its court makes every office delete a text",
@@ -254,7 +254,7 @@ DEPOSITS: Final = (
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "prove",
             Prove,
             "the depositor shows its own copy of a text; an office checks it against the fingerprint",
@@ -267,7 +267,7 @@ DEPOSITS: Final = (
         enters_nothing=True,
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "death",
             Death,
             "an office notes that the last author of a work has died, which starts its term",
@@ -276,7 +276,7 @@ DEPOSITS: Final = (
             Key("day", Scalar("date"), "the day of the death", default="the day of submission"),
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Death(act.right, ordinal(act.day)),
+        action=lambda act: actions.Death(act.right, encode_day(act.day)),
         outcomes=("final", "refused"),
     ),
 )

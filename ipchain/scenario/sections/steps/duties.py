@@ -8,7 +8,16 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights import actions, items
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Term
-from ipchain.scenario.reading.binding import Context, Fields, Group, Key, OneOf, Scalar, dataclass_key, with_defaults
+from ipchain.scenario.reading.binding import (
+    Context,
+    Fields,
+    Group,
+    Key,
+    OneOf,
+    Scalar,
+    document_defaults,
+    make_dataclass_key,
+)
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord
 from ipchain.scenario.yaml.money import Money
@@ -90,7 +99,7 @@ ROYALTY: Final = Key(
     "royalty",
     Group(
         "royalty",
-        with_defaults(
+        document_defaults(
             Royalty,
             Key("amount", Scalar("money"), "what falls due at the end of each period", required=True),
             Key("every", Scalar("legal-term"), "the period", required=True),
@@ -106,7 +115,7 @@ ROYALTY: Final = Key(
 )
 
 PAY: Final = StepWord(
-    dataclass_key(
+    make_dataclass_key(
         "pay",
         Pay,
         "a fee or a royalty is paid",

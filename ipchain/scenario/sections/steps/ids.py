@@ -5,15 +5,15 @@ from collections.abc import Iterator, Sequence
 from ipchain.scenario.reading.parsed import ParsedMapping
 
 
-def with_ids(blocks: Sequence[ParsedMapping], prefix: str) -> Iterator[tuple[str, ParsedMapping]]:
+def assign_ids(blocks: Sequence[ParsedMapping], prefix: str) -> Iterator[tuple[str, ParsedMapping]]:
     """Yield each block with its written id, or with a generated one such as `step-3`."""
     written_ids = (block.get("id", str) for block in blocks)
     taken_ids = {written_id for written_id in written_ids if written_id is not None}
     for number, block in enumerate(blocks, 1):
-        yield block.get("id", str) or generated_id(prefix, number, taken_ids), block
+        yield block.get("id", str) or generate_id(prefix, number, taken_ids), block
 
 
-def generated_id(prefix: str, number: int, taken_ids: set[str]) -> str:
+def generate_id(prefix: str, number: int, taken_ids: set[str]) -> str:
     """Generate an id that is not in `taken_ids`, and add it there."""
     new_id = f"{prefix}-{number}"
     while new_id in taken_ids:

@@ -12,7 +12,7 @@ from msgspec import Struct
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027
-from ipchain.scenario.reading.binding import Key, Scalar, dataclass_key
+from ipchain.scenario.reading.binding import Key, Scalar, make_dataclass_key
 from ipchain.scenario.sections.steps.word import (
     AT_OFFICE,
     CONSENT,
@@ -22,7 +22,7 @@ from ipchain.scenario.sections.steps.word import (
     RIGHT,
     SIGNED,
     StepWord,
-    ordinal,
+    encode_day,
 )
 from ipchain.structs import replaceable
 
@@ -66,19 +66,19 @@ InterestAct = Pledge | Insolvency | OfHolder
 
 def _build_pledge_action(act: Pledge) -> actions.Action:
     return actions.Pledge(
-        act.right, act.owner, act.creditor, act.part_of, ordinal(act.signed), act.consent, act.knew_of, act.ordered
+        act.right, act.owner, act.creditor, act.part_of, encode_day(act.signed), act.consent, act.knew_of, act.ordered
     )
 
 
 def _declare_holder_verb(verb: str, meaning: str, holder_key: str, holder_meaning: str) -> Key:
     """Declare a verb that is parsed into `OfHolder`. The scenario names the holder under `holder_key`."""
     holder = Key(holder_key, Scalar("party"), holder_meaning, required=True, attribute="holder")
-    return dataclass_key(verb, OfHolder, meaning, RIGHT, AT_OFFICE, holder, since=EDITION_2027)
+    return make_dataclass_key(verb, OfHolder, meaning, RIGHT, AT_OFFICE, holder, since=EDITION_2027)
 
 
-INTERESTS: Final = (
+INTEREST_VERBS: Final = (
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "pledge",
             Pledge,
             "an owner gives a right as security",
@@ -100,7 +100,7 @@ INTERESTS: Final = (
         action=lambda act: actions.Seize(act.right, act.holder),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "insolvency",
             Insolvency,
             "an owner is insolvent; its dealings need the administrator's consent",

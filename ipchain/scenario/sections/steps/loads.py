@@ -15,7 +15,7 @@ from ipchain.scenario.reading.binding import (
     Key,
     OneOf,
     Scalar,
-    build,
+    build_group_value,
     read_offices,
     read_value,
     write_fields,
@@ -27,11 +27,11 @@ from ipchain.scenario.sections.load_shape import (
     DatedAct,
     RateChange,
     Renewals,
-    check_shape,
+    check_load_shape,
 )
-from ipchain.scenario.sections.steps.ids import with_ids
+from ipchain.scenario.sections.steps.ids import assign_ids
 from ipchain.scenario.sections.steps.word import KIND, ON_LEDGER
-from ipchain.scenario.yaml.writing import Line, entry_lines, in_braces
+from ipchain.scenario.yaml.writing import YamlLine, format_entry_lines, format_inline_mapping
 from ipchain.structs import replaceable
 
 
@@ -109,7 +109,7 @@ LOAD: Final = Group(
             required=True,
             attribute="kind",
             read=lambda block, context: read_value(KIND, block, context),
-            write=lambda kind: in_braces({"kind": kind.value}),
+            write=lambda kind: format_inline_mapping({"kind": kind.value}),
         ),
         Key("rate", Scalar("rate"), "how often: per office, or over all with 'share: equal'", required=True),
         Key("at_offices", OFFICES, "where", default="all", read=read_offices),
@@ -128,7 +128,7 @@ LOAD: Final = Group(
         ON_LEDGER,
     ),
     exclusive=SHAPE_EXCLUSIVE,
-    check=check_shape,
+    check=check_load_shape,
     value=Load,
 )
 
@@ -137,15 +137,15 @@ def parse_load(top: ParsedMapping, duration_us: Micros, context: Context) -> tup
     """Parse the valid entries under `load`, in file order."""
     defaults = {"at_offices": context.offices, "shared": False, "from_us": 0, "until_us": duration_us}
     loads = (
-        build(LOAD, block, context, id=load_id, line=block.position_of("register").line, **defaults)
-        for load_id, block in with_ids(top.blocks("load"), "load")
+        build_group_value(LOAD, block, context, id=load_id, line=block.locate_key("register").line, **defaults)
+        for load_id, block in assign_ids(top.blocks("load"), "load")
     )
     return tuple(filter(None, loads))
 
 
-def load_lines(load: Load) -> Iterator[Line]:
+def write_load_lines(load: Load) -> Iterator[YamlLine]:
     """Write one entry under `load` as lines of a scenario file."""
     texts = write_fields(LOAD.fields, load)
     if not load.shared:
         del texts["share"]
-    return entry_lines(texts, load.line)
+    return format_entry_lines(texts, load.line)

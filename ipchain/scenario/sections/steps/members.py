@@ -32,14 +32,14 @@ from ipchain.scenario.reading.binding import (
     MappingOf,
     OneOf,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
     read_fields,
     read_value,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.sections.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, rule_from
-from ipchain.scenario.sections.link_motions import ABOUT_A_LINK, draft
-from ipchain.scenario.sections.settings import proposed_settings, read_schema
+from ipchain.scenario.sections.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, read_voting_rule
+from ipchain.scenario.sections.link_motions import LINK_DRAFT_KEYS, draft_link_motion
+from ipchain.scenario.sections.settings import read_proposed_settings, read_schema
 from ipchain.scenario.sections.steps.word import AT_OFFICE, StepWord
 from ipchain.structs import replaceable
 
@@ -127,7 +127,7 @@ def _read_propose(details: ParsedMapping, context: Context) -> Propose | None:
         return None
     assert context.constitution is not None
 
-    draft_keys = _list_written_keys(details, ABOUT_A_LINK)
+    draft_keys = _list_written_keys(details, LINK_DRAFT_KEYS)
     if kind == "upgrade" and draft_keys:
         content: Content | None = _read_link_draft(details, draft_keys[0], context.report)
         open_for_us = read_value(OPEN_FOR, details, context) or 0
@@ -136,7 +136,7 @@ def _read_propose(details: ParsedMapping, context: Context) -> Propose | None:
         if kind == "upgrade":
             content = _read_upgrade(details, context)
         else:
-            _keys(details, kind, _REQUIRED_KEYS[kind], context.report)
+            _check_motion_keys(details, kind, _REQUIRED_KEYS[kind], context.report)
             content = _read_motion_content(details, kind, context.constitution, context.report)
     return None if content is None else Propose(OfficeId(office), content, open_for_us)
 
@@ -147,9 +147,9 @@ def _list_written_keys(details: ParsedMapping, keys: Sequence[str]) -> list[str]
 
 def _read_link_draft(details: ParsedMapping, key: str, report: ProblemReport) -> Upgrade | None:
     """Read a motion with the key `reopens` or `releases`, which only the run can complete."""
-    _keys(details, "upgrade", (key,), report)
+    _check_motion_keys(details, "upgrade", (key,), report)
     name = details.get(key, str)
-    return None if name is None else draft(key, name)
+    return None if name is None else draft_link_motion(key, name)
 
 
 def _read_upgrade(details: ParsedMapping, context: Context) -> Upgrade | None:
@@ -160,18 +160,18 @@ def _read_upgrade(details: ParsedMapping, context: Context) -> Upgrade | None:
 
     if setting_keys := _list_written_keys(details, ("endorse", "from_block")):
         required_keys = setting_keys if "endorse" in setting_keys else ["version", *setting_keys]
-        _keys(details, "upgrade", required_keys, context.report)
-        settings = proposed_settings(details, context)
+        _check_motion_keys(details, "upgrade", required_keys, context.report)
+        settings = read_proposed_settings(details, context)
         return None if settings is None else Upgrade(settings.version)
 
-    _keys(details, "upgrade", _REQUIRED_KEYS["upgrade"], context.report)
+    _check_motion_keys(details, "upgrade", _REQUIRED_KEYS["upgrade"], context.report)
     version = details.get("version", str)
     return None if version is None else Upgrade(version)
 
 
 def _read_link_change(details: ParsedMapping, changed_keys: Sequence[str], context: Context) -> Upgrade | None:
     required_keys = ("link", *changed_keys)
-    _keys(details, "upgrade", required_keys, context.report)
+    _check_motion_keys(details, "upgrade", required_keys, context.report)
     fields = read_fields([key for key in PROPOSE.fields if key.key in required_keys], details, context)
     if "link" not in fields:
         return None
@@ -188,7 +188,7 @@ def _check_vote(fields: Fields, details: ParsedMapping, context: Context) -> Non
         fields.pop("ballots", None)
 
 
-def _keys(details: ParsedMapping, kind: str, required_keys: Sequence[str], report: ProblemReport) -> None:
+def _check_motion_keys(details: ParsedMapping, kind: str, required_keys: Sequence[str], report: ProblemReport) -> None:
     """Report missing and irrelevant keys of a motion."""
     for key in required_keys:
         if key not in details.key_positions:
@@ -239,7 +239,7 @@ def _read_rule_change(details: ParsedMapping, constitution: Constitution, report
     rule_name = details.get("rule", str) or ALL_DECISIONS
     kind = "" if rule_name == ALL_DECISIONS else rule_name
     old_rule = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
-    rule = rule_from(becomes, old_rule, constitution.members, report)
+    rule = read_voting_rule(becomes, old_rule, constitution.members, report)
 
     values = (kind, *rule.quota.as_integer_ratio(), rule.quota_of, rule.more_than, rule.veto, rule.period_us)
     if rule.present or old_rule.present:  # `present` is the quorum
@@ -263,19 +263,19 @@ _ROTATED_ROLE: Final = Key(
 )
 _MEMBER_KEYS: Final = (Key("office", Scalar("office"), "the office this is about", required=True),)
 
-RESULTS: Final = OneOf(
+VOTE_RESULTS: Final = OneOf(
     "result of a vote",
     {"adopted": "enough votes", "rejected": "too few votes, or a veto", "lapsed": "no result in time"},
 )
 
 
-MEMBERS: Final = (
+CONSORTIUM_VERBS: Final = (
     StepWord(
         Key("propose", PROPOSE, "an office proposes a decision of the consortium", read=_read_propose),
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "vote",
             Vote,
             "the offices vote on a proposal",
@@ -290,7 +290,7 @@ MEMBERS: Final = (
             ),
             check=_check_vote,
         ),
-        outcomes=(*RESULTS.words, "refused"),
+        outcomes=(*VOTE_RESULTS.words, "refused"),
     ),
     StepWord(
         Key(
@@ -309,13 +309,13 @@ MEMBERS: Final = (
         )
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "rotate-key", RotateKey, "an office gets a new key; the old one agrees", AT_OFFICE, _ROTATED_ROLE
         ),
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "new-store",
             NewStore,
             "an office restarts with a new consensus key and an empty store (simulation only)",
@@ -325,7 +325,7 @@ MEMBERS: Final = (
         enters_nothing=True,
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "upgrade",
             UpgradeOffice,
             "an office learns a schema; without such a step it is never late",
@@ -344,7 +344,7 @@ MEMBERS: Final = (
         enters_nothing=True,
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "refound",
             Refound,
             "offices without a quorum go on under the emergency clause (simulation only)",

@@ -15,7 +15,7 @@ from ipchain.scenario.reading.binding import (
     Key,
     ListOf,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.deposits import ALTERED, CONTENTS_OF
@@ -86,9 +86,9 @@ _LATEST: Final = Key(
 )
 _FORMAT: Final = Key("format", Scalar("text"), "the format of the certificate", unavailable=True)
 
-QUERIES: Final = (
+QUERY_VERBS: Final = (
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "certify",
             Certify,
             "an office issues a certificate of the entry",
@@ -110,7 +110,7 @@ QUERIES: Final = (
         enters_nothing=True,
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "verify",
             Verify,
             "an office checks a certificate by itself",
@@ -122,7 +122,7 @@ QUERIES: Final = (
         enters_nothing=True,
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "disclose",
             Disclose,
             "an office shows a confidential text to others, who check that it is the right one",
@@ -147,7 +147,9 @@ QUERIES: Final = (
         enters_nothing=True,
     ),
     StepWord(
-        dataclass_key("query", Query, "an office is asked what its copy of the ledger says", RIGHT, AT_OFFICE, _LATEST),
+        make_dataclass_key(
+            "query", Query, "an office is asked what its copy of the ledger says", RIGHT, AT_OFFICE, _LATEST
+        ),
         outcomes=("answered", "refused"),
         enters_nothing=True,
     ),

@@ -19,7 +19,7 @@ from ipchain.scenario.reading.binding import (
     ListOf,
     OneOf,
     Scalar,
-    dataclass_key,
+    make_dataclass_key,
 )
 from ipchain.scenario.sections.steps.deposits import CONFIDENTIAL
 from ipchain.scenario.sections.steps.duties import FEES, ROYALTY, Royalty
@@ -29,13 +29,13 @@ from ipchain.scenario.sections.steps.word import (
     GROUNDS,
     KIND,
     KNEW_OF,
-    NEW_PART_OF,
     ORDERED,
     PART_OF,
+    PART_OF_SINCE_2027,
     RIGHT,
     SIGNED,
     StepWord,
-    ordinal,
+    encode_day,
 )
 from ipchain.structs import replaceable
 
@@ -153,7 +153,7 @@ class Simple(Struct, frozen=True):
 TitleAct = Register | Extend | Assign | License | Simple
 
 
-def _register(act: Register) -> actions.Action:
+def _build_register_action(act: Register) -> actions.Action:
     return actions.Register(
         right=act.right,
         kind=act.kind.value,
@@ -170,7 +170,7 @@ def _register(act: Register) -> actions.Action:
     )
 
 
-def _assign(act: Assign) -> actions.Action:
+def _build_assign_action(act: Assign) -> actions.Action:
     return actions.Assign(
         right=act.right,
         assignor=act.assignor,
@@ -179,7 +179,7 @@ def _assign(act: Assign) -> actions.Action:
         share_denominator=act.share.denominator,
         part_of=act.part_of,
         documents=act.documents,
-        signed_on=ordinal(act.signed),
+        signed_on=encode_day(act.signed),
         consent=act.consent,
         knew_of=act.knew_of,
         ordered=act.ordered,
@@ -190,7 +190,7 @@ def _assign(act: Assign) -> actions.Action:
     )
 
 
-def _license(act: License) -> actions.Action:
+def _build_license_action(act: License) -> actions.Action:
     term = act.term
     return actions.License(
         right=act.right,
@@ -203,7 +203,7 @@ def _license(act: License) -> actions.Action:
         term_days=term.days if term else 0,
         sublicence=act.sublicence,
         part_of=act.part_of,
-        signed_on=ordinal(act.signed),
+        signed_on=encode_day(act.signed),
         consent=act.consent,
         knew_of=act.knew_of,
         ordered=act.ordered,
@@ -229,9 +229,9 @@ _DEAL: Final = Key("deal", Scalar("name"), "the deal it is a part of: all its st
 _BY: Final = Key("by", Scalar("party"), "the party that asks for it", default="the owners of record")
 _SIMPLE_KEYS: Final = (RIGHT, AT_OFFICE, GROUNDS, _BY)
 
-FILINGS_AND_DEALINGS: Final = (
+FILING_AND_DEALING_VERBS: Final = (
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "register",
             Register,
             "a right is filed at an office",
@@ -255,10 +255,10 @@ FILINGS_AND_DEALINGS: Final = (
             CONFIDENTIAL,
             exclusive=(("priority_of", "transforms"),),
         ),
-        action=_register,
+        action=_build_register_action,
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "extend",
             Extend,
             "a right is extended to further offices",
@@ -278,7 +278,7 @@ FILINGS_AND_DEALINGS: Final = (
         outcomes=("accepted", "refused", "partly", "pending"),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "assign",
             Assign,
             "a right, or a part of it, gets a new owner",
@@ -299,10 +299,10 @@ FILINGS_AND_DEALINGS: Final = (
             ),
             Key("inherited", Scalar("yes-no"), "it passes on death, even if it cannot be sold", since=EDITION_2027),
         ),
-        action=_assign,
+        action=_build_assign_action,
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "license",
             License,
             "the owner allows a party to use the right",
@@ -322,13 +322,13 @@ FILINGS_AND_DEALINGS: Final = (
             ORDERED,
             ROYALTY,
         ),
-        action=_license,
+        action=_build_license_action,
     ),
 )
 
-UPKEEP: Final = (
+MAINTENANCE_VERBS: Final = (
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "record",
             Simple,
             "an office notes in its own register who bought a right at another office",
@@ -338,11 +338,11 @@ UPKEEP: Final = (
         action=lambda act: actions.Record(act.right),
     ),
     StepWord(
-        dataclass_key("renew", Simple, "a right is kept up for a further term", *_SIMPLE_KEYS),
+        make_dataclass_key("renew", Simple, "a right is kept up for a further term", *_SIMPLE_KEYS),
         action=lambda act: actions.Renew(act.right),
     ),
     StepWord(
-        dataclass_key(
+        make_dataclass_key(
             "restore",
             Simple,
             "an office restores a right that has lapsed, or else the priority that its filing missed",
@@ -353,23 +353,25 @@ UPKEEP: Final = (
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key("surrender", Simple, "a right is given up", *_SIMPLE_KEYS, NEW_PART_OF, CONSENT, ORDERED),
+        make_dataclass_key(
+            "surrender", Simple, "a right is given up", *_SIMPLE_KEYS, PART_OF_SINCE_2027, CONSENT, ORDERED
+        ),
         action=lambda act: actions.Surrender(act.right, PartyId(act.by or ""), act.part_of, act.consent, act.ordered),
     ),
     StepWord(
-        dataclass_key("correct", Simple, "an entry is corrected", *_SIMPLE_KEYS),
+        make_dataclass_key("correct", Simple, "an entry is corrected", *_SIMPLE_KEYS),
         action=lambda act: actions.Correct(act.right, "", "", "", act.grounds),
     ),
     StepWord(
-        dataclass_key("oppose", Simple, "a party opposes a right", *_SIMPLE_KEYS, NEW_PART_OF),
+        make_dataclass_key("oppose", Simple, "a party opposes a right", *_SIMPLE_KEYS, PART_OF_SINCE_2027),
         action=lambda act: actions.Oppose(act.right, PartyId(act.by or ""), act.grounds, act.part_of),
     ),
     StepWord(
-        dataclass_key("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE_KEYS),
+        make_dataclass_key("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE_KEYS),
         action=lambda act: actions.Freeze(act.right, PartyId(act.by or ""), act.grounds),
     ),
     StepWord(
-        dataclass_key("unfreeze", Simple, "dealings with a right are free again", *_SIMPLE_KEYS),
+        make_dataclass_key("unfreeze", Simple, "dealings with a right are free again", *_SIMPLE_KEYS),
         action=lambda act: actions.Unfreeze(act.right, PartyId(act.by or ""), act.grounds),
     ),
 )

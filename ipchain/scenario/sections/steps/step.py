@@ -34,30 +34,30 @@ from ipchain.scenario.reading.binding import (
     write_fields,
     write_value,
 )
-from ipchain.scenario.reading.figures import term_text
+from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
-from ipchain.scenario.sections.governance import OPEN_FOR, motion
-from ipchain.scenario.sections.identities import ENROL, MERGE, SPLIT, Correction, Enrol, holder_request
-from ipchain.scenario.sections.steps.challenges import DECISIONS, ChallengeAct
-from ipchain.scenario.sections.steps.crossings import CROSSINGS, Move, Recognise
+from ipchain.scenario.sections.governance import OPEN_FOR, format_motion_keys
+from ipchain.scenario.sections.identities import ENROL, MERGE, SPLIT, Correction, Enrol, build_holder_request
+from ipchain.scenario.sections.steps.challenges import CHALLENGE_VERBS, ChallengeAct
+from ipchain.scenario.sections.steps.crossings import CROSS_LEDGER_VERBS, Move, Recognise
 from ipchain.scenario.sections.steps.deposits import (
     CONFIDENTIAL,
-    DEPOSITS,
+    DEPOSIT_STEP_VERBS,
     Confidential,
     Deposit,
     DepositAct,
     OnDeposit,
     Prove,
-    first_dated,
-    text_in,
-    withheld_keys,
+    find_unfiled_rights,
+    format_withheld_text,
+    read_confidential_block,
 )
 from ipchain.scenario.sections.steps.duties import PAY, Pay
-from ipchain.scenario.sections.steps.ids import with_ids
-from ipchain.scenario.sections.steps.interests import INTERESTS, InterestAct
+from ipchain.scenario.sections.steps.ids import assign_ids
+from ipchain.scenario.sections.steps.interests import INTEREST_VERBS, InterestAct
 from ipchain.scenario.sections.steps.members import (
-    MEMBERS,
-    RESULTS,
+    CONSORTIUM_VERBS,
+    VOTE_RESULTS,
     NewStore,
     Propose,
     Refound,
@@ -65,17 +65,17 @@ from ipchain.scenario.sections.steps.members import (
     UpgradeOffice,
     Vote,
 )
-from ipchain.scenario.sections.steps.queries import QUERIES, Certify, Disclose, Query, Verify
+from ipchain.scenario.sections.steps.queries import QUERY_VERBS, Certify, Disclose, Query, Verify
 from ipchain.scenario.sections.steps.rights import (
-    FILINGS_AND_DEALINGS,
-    UPKEEP,
+    FILING_AND_DEALING_VERBS,
+    MAINTENANCE_VERBS,
     Assign,
     License,
     Register,
     TitleAct,
 )
 from ipchain.scenario.sections.steps.word import ON_LEDGER, StepWord
-from ipchain.scenario.yaml.writing import Line, entry_lines, in_braces
+from ipchain.scenario.yaml.writing import YamlLine, format_entry_lines, format_inline_mapping
 from ipchain.structs import replaceable
 
 if TYPE_CHECKING:
@@ -114,11 +114,11 @@ StepAction = (
     | Correction
 )
 Verb = str
-"""A key of `WORDS`."""
+"""A key of `STEP_VERBS`."""
 Reaches = Literal["submitted", "accepted", "final", "sent", "taken", "known"]
 """The stages of a step that a later step can wait for. `REACHES` explains each."""
 
-BETWEEN_LEDGERS: Final = ("sent", "taken", "known")
+CROSS_LEDGER_STAGES: Final = ("sent", "taken", "known")
 """The stages that no single ledger can observe."""
 
 
@@ -177,7 +177,7 @@ class Step(Struct, frozen=True):
         return self.act.deal if isinstance(self.act, Assign | License) else ""
 
 
-def confidential_of(step: ParsedMapping, report: ProblemReport) -> Confidential | None:
+def parse_confidential_text(step: ParsedMapping, report: ProblemReport) -> Confidential | None:
     """Parse the confidential text of a step. Return None if it is absent or invalid.
 
     The key `confidential` can be beside the verb or nested under it. A deposit has its text directly under the verb.
@@ -190,14 +190,14 @@ def confidential_of(step: ParsedMapping, report: ProblemReport) -> Confidential 
     block = parent.block("confidential")
     if block is None:
         if is_deposit and details:
-            return text_in(details, report, is_deposit=True)
+            return read_confidential_block(details, report, is_deposit=True)
         return None
 
     position = parent.key_positions["confidential"]
     if is_deposit or (nested_parent and "confidential" in step.key_positions):
         report.add("E209", position, "this step has a text already", "take 'confidential' away here")
         return None
-    if WORDS[step.word].action is None or step.word in DEPOSIT_VERBS:
+    if STEP_VERBS[step.word].action is None or step.word in DEPOSIT_VERBS:
         message = f"a step with '{step.word}' enters nothing that could be confidential"
         report.add("E209", position, message, "put it beside register, assign or license")
         return None
@@ -205,10 +205,10 @@ def confidential_of(step: ParsedMapping, report: ProblemReport) -> Confidential 
         message = "a thief of the event key has no key for confidential texts"
         report.add("E209", position, message, "take 'confidential' or 'signed_by' away")
         return None
-    return text_in(block, report, is_deposit=False)
+    return read_confidential_block(block, report, is_deposit=False)
 
 
-def with_deposits(steps: Sequence[Step]) -> tuple[Step, ...]:
+def resolve_deposits(steps: Sequence[Step]) -> tuple[Step, ...]:
     """Mark the confidential texts that other steps need off the ledger as deposits.
 
     The depositing office becomes a reader of its deposit. A step that publishes or erases a deposit gets the right and
@@ -236,7 +236,7 @@ def with_deposits(steps: Sequence[Step]) -> tuple[Step, ...]:
     return tuple(map(resolve, steps))
 
 
-def deals_of(steps: Iterable[Step]) -> Mapping[str, tuple[str, ...]]:
+def group_steps_by_deal(steps: Iterable[Step]) -> Mapping[str, tuple[str, ...]]:
     """Group the ids of the steps by deal, in file order.
 
     A deal is only a name that its steps share. Each office decides its own entry, so a deal can end half-done.
@@ -255,37 +255,37 @@ def _read_jump(leaf: Leaf, _context: Context) -> Jump:
 
 
 _VERBS: Final = (
-    *FILINGS_AND_DEALINGS,
-    *CROSSINGS,
-    *UPKEEP,
+    *FILING_AND_DEALING_VERBS,
+    *CROSS_LEDGER_VERBS,
+    *MAINTENANCE_VERBS,
     PAY,
-    *DECISIONS,
-    *INTERESTS,
-    *DEPOSITS,
-    *QUERIES,
+    *CHALLENGE_VERBS,
+    *INTEREST_VERBS,
+    *DEPOSIT_STEP_VERBS,
+    *QUERY_VERBS,
     StepWord(
         Key(
             "jump",
             Scalar("day-or-term"),
             "the legal calendar moves on while the network is idle",
             read=_read_jump,
-            write=lambda jump: str(jump.to or term_text(jump.by)),
+            write=lambda jump: str(jump.to or format_legal_term(jump.by)),
         ),
         outcomes=("jumped", "refused"),
     ),
-    *MEMBERS,
+    *CONSORTIUM_VERBS,
     StepWord(ENROL, outcomes=("final", "refused")),
     StepWord(MERGE),
     StepWord(SPLIT),
 )
-WORDS: Final = {verb.word.key: verb for verb in _VERBS}
+STEP_VERBS: Final = {verb.word.key: verb for verb in _VERBS}
 """The declaration of every verb, by name."""
 
-ENTERS_NOTHING: Final = frozenset(name for name, verb in WORDS.items() if verb.enters_nothing)
+VERBS_WITHOUT_ENTRY: Final = frozenset(name for name, verb in STEP_VERBS.items() if verb.enters_nothing)
 """The verbs whose requests leave no entry on the ledger."""
 
-OUTCOMES: Final[Mapping[str, tuple[str, ...]]] = {
-    name: verb.outcomes for name, verb in WORDS.items() if not verb.word.unavailable
+OUTCOMES_BY_VERB: Final[Mapping[str, tuple[str, ...]]] = {
+    name: verb.outcomes for name, verb in STEP_VERBS.items() if not verb.word.unavailable
 }
 """The possible outcomes of a step, by verb."""
 
@@ -360,7 +360,7 @@ OUTCOME_WORDS: Final = OneOf(
         "restarted": "the office has its new store",
         "upgraded": "the office reads the new schema",
         "jumped": "the legal calendar moved",
-        **RESULTS.words,
+        **VOTE_RESULTS.words,
     },
 )
 
@@ -369,10 +369,10 @@ def parse_steps(top: ParsedMapping, context: Context) -> tuple[Step, ...]:
     """Parse the valid steps in file order. A step without `at` and `after` waits for the one before it."""
     steps: list[Step] = []
     earlier_steps: dict[str, Step] = {}
-    unfiled_rights = first_dated(top)
+    unfiled_rights = find_unfiled_rights(top)
     context = replace(context, steps=earlier_steps)
 
-    for step_id, block in with_ids(top.blocks("steps"), "step"):
+    for step_id, block in assign_ids(top.blocks("steps"), "step"):
         act = read_chosen_key(STEP, block, context)
         if act is None:
             continue
@@ -380,7 +380,7 @@ def parse_steps(top: ParsedMapping, context: Context) -> tuple[Step, ...]:
         previous_id = steps[-1].id if steps and "at" not in block.fields else None
         fields: Fields = {"id": step_id, "at_us": None, "after": previous_id, "reaches": "final", "say": "", "why": ""}
         fields |= read_fields(STEP.common, block, context)
-        confidential = confidential_of(block, context.report)
+        confidential = parse_confidential_text(block, context.report)
         if "received_on" in fields:
             _check_day_of_receipt(block, confidential, context.report)
 
@@ -394,14 +394,14 @@ def parse_steps(top: ParsedMapping, context: Context) -> tuple[Step, ...]:
         step = Step(verb=verb, act=act, line=block.spot.line, confidential=confidential, **fields)
         steps.append(step)
         earlier_steps[step_id] = step
-    return with_deposits(steps)
+    return resolve_deposits(steps)
 
 
 def _check_day_of_receipt(step: ParsedMapping, confidential: Confidential | None, report: ProblemReport) -> None:
     """Report `received_on` in a step that has a confidential text, or that enters no action on a right."""
     if confidential is not None:
         obstacle = "a confidential text"
-    elif WORDS[step.word].action is None:
+    elif STEP_VERBS[step.word].action is None:
         obstacle = f"'{step.word}'"
     else:
         return
@@ -409,16 +409,16 @@ def _check_day_of_receipt(step: ParsedMapping, confidential: Confidential | None
     report.add("E209", step.key_positions["received_on"], message, "take it away")
 
 
-def request_of(step: Step, act: StepAction) -> "Request | ConfidentialRequest":
+def build_step_request(step: Step, act: StepAction) -> "Request | ConfidentialRequest":
     """Build the request that a step submits to its office: an action on a right, or a motion named after the step."""
     if isinstance(act, Propose):
         return Motion(step.id, act.content, act.open_for_us)
     if isinstance(act, Enrol | Correction):
-        return holder_request(step.id, step.verb, act)
+        return build_holder_request(step.id, step.verb, act)
     if isinstance(act, Certify):
         return HandOver(act.right, act.goods, PartyId(act.to or ""), PartyId(act.by or ""))
 
-    build_action = WORDS[step.verb].action
+    build_action = STEP_VERBS[step.verb].action
     assert build_action is not None, step.verb
     action = build_action(act)
     if step.received_on is not None:
@@ -439,37 +439,39 @@ def request_of(step: Step, act: StepAction) -> "Request | ConfidentialRequest":
     return confidential_request(action, confidential.readers, confidential.text)
 
 
-def step_lines(step: Step, previous: Step | None) -> Iterator[Line]:
+def write_step_lines(step: Step, previous: Step | None) -> Iterator[YamlLine]:
     """Write one step as lines of a scenario file. A confidential text is replaced by its padded length."""
     common_texts = write_fields(STEP.common, step)
     if step.after is None:
         del common_texts["reaches"]
-    withheld_texts = withheld_keys(step.confidential) if step.confidential else {}
+    withheld_texts = format_withheld_text(step.confidential) if step.confidential else {}
     if withheld_texts and not isinstance(step.act, Deposit):
         erasable_text = {"erasable": "yes"} if step.is_deposit else {}
-        common_texts["confidential"] = in_braces(withheld_texts | erasable_text)
+        common_texts["confidential"] = format_inline_mapping(withheld_texts | erasable_text)
 
     follows_previous = previous is not None and step.after == previous.id
     after_remark = "the step before" if follows_previous else ""
-    yield from entry_lines(common_texts, step.line, after=after_remark, confidential="the text is in no file of a run")
+    yield from format_entry_lines(
+        common_texts, step.line, after=after_remark, confidential="the text is in no file of a run"
+    )
     yield from _write_action_lines(step, withheld_texts)
 
 
-def _write_action_lines(step: Step, withheld_texts: Mapping[str, str]) -> Iterator[Line]:
+def _write_action_lines(step: Step, withheld_texts: Mapping[str, str]) -> Iterator[YamlLine]:
     """Write the step's verb and the keys under it. Those of a deposit include `withheld_texts`."""
     verb_key = STEP.word(step.verb)
     act = step.act
     if not isinstance(verb_key.shape, Group):
-        yield Line(f"    {step.verb}: {write_value(verb_key, act)}")
+        yield YamlLine(f"    {step.verb}: {write_value(verb_key, act)}")
         return
 
     if isinstance(act, Propose):
-        texts = {"at_office": act.at_office, **motion(act.content), **write_fields((OPEN_FOR,), act)}
+        texts = {"at_office": act.at_office, **format_motion_keys(act.content), **write_fields((OPEN_FOR,), act)}
     else:
         texts = write_fields(verb_key.shape.fields, act)
     if isinstance(act, Deposit):
         texts.update(withheld_texts)
 
-    yield Line(f"    {step.verb}:")
+    yield YamlLine(f"    {step.verb}:")
     for key, text in texts.items():
-        yield Line(f"      {key}: {text}")
+        yield YamlLine(f"      {key}: {text}")

@@ -31,7 +31,7 @@ class StepWord(NamedTuple):
     """Whether an office answers the step without an entry on the ledger."""
 
 
-KINDS: Final = OneOf(
+RIGHT_KIND_WORDS: Final = OneOf(
     "kind of right",
     {
         Kind.TRADE_MARK.value: "a sign for goods and services",
@@ -46,7 +46,7 @@ KINDS: Final = OneOf(
     value=Kind,
     since=dict.fromkeys((Kind.WORK.value, Kind.SECRET.value), EDITION_2027),
 )
-KIND: Final = Key("kind", KINDS, "the kind of right", required=True)
+KIND: Final = Key("kind", RIGHT_KIND_WORDS, "the kind of right", required=True)
 ON_LEDGER: Final = Key(
     "ledger", Scalar("ledger"), "which of several ledgers is meant", default="that of the offices it names"
 )
@@ -54,7 +54,7 @@ RIGHT: Final = Key("right", Scalar("right"), "the right this is about", required
 AT_OFFICE: Final = Key("at_office", Scalar("office"), "the office that is asked", required=True)
 GROUNDS: Final = Key("grounds", Scalar("text"), "the reasons given", default="none")
 PART_OF: Final = Key("part_of", ListOf(Scalar("nice-class")), "only these Nice classes", default="all goods")
-NEW_PART_OF: Final = replace(PART_OF, since=EDITION_2027)
+PART_OF_SINCE_2027: Final = replace(PART_OF, since=EDITION_2027)
 SIGNED: Final = Key("signed", Scalar("date"), "the day of the contract", default="the day of submission")
 CONSENT: Final = Key(
     "consent",
@@ -69,6 +69,6 @@ KNEW_OF: Final = Key(
 ORDERED: Final = Key("ordered", Scalar("yes-no"), "the court under 'at_office' orders it", since=EDITION_2027)
 
 
-def ordinal(day: date | None) -> int:
+def encode_day(day: date | None) -> int:
     """Encode a day as the ledger stores it: its ordinal, or 0 for None."""
     return 0 if day is None else day.toordinal()
