@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from ipchain.consensus.core import Core, CoreContext
 from ipchain.encoding import digest_of
-from ipchain.identity.keys import Signer, Verifier, find_forged_one_by_one
+from ipchain.identity.keys import Signer, Verifier, forged_one_by_one
 from ipchain.names import Height, OfficeId, Signature
 
 
@@ -77,7 +77,7 @@ class _BlankAcceptingVerifier:
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
         return _BlankAcceptingVerifier(self.verifier.about(height), self.blanks)

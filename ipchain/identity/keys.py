@@ -64,7 +64,7 @@ class Verifier(Protocol):
         ...
 
 
-def find_forged_one_by_one(
+def forged_one_by_one(
     verifier: Verifier, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
 ) -> tuple[int, ...]:
     """Implement `Verifier.forged` by verifying each signature."""
@@ -144,7 +144,7 @@ class Ed25519Verifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of the invalid signatures, verifying them one by one."""
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "Ed25519Verifier":
         """Return self: these keys never change."""
@@ -209,7 +209,7 @@ class IdealSignatures:
                 return ()
         except (KeyError, TypeError):
             pass  # an office has not signed, or `offices` is empty
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "IdealSignatures":
         """Return self: ideal keys never change."""
@@ -232,7 +232,7 @@ class SigningVerifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of the invalid signatures."""
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "SigningVerifier":
         """Return self: it knows only the initial keys."""

@@ -21,7 +21,7 @@ from ipchain.consensus.catalogue import MODELS, certified_by
 from ipchain.consensus.quorum import weak_certificate
 from ipchain.encoding import encode
 from ipchain.identity.key_history import KeyHistory, Tenure
-from ipchain.identity.keys import find_forged_one_by_one, is_signed_with_key
+from ipchain.identity.keys import forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.interop import certificate, certificate_file
@@ -261,7 +261,7 @@ class _FilteredVerifier(Struct, frozen=True):
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "_FilteredVerifier":
         """Accept the keys valid at this height, and later ones unless revoked. See `key_history.HistoricalVerifier`."""

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.identity.counting import count_check, without_counting
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import SIGNATURE_BYTES, Signer, Verifier, find_forged_one_by_one, is_signed_with_key
+from ipchain.identity.keys import SIGNATURE_BYTES, Signer, Verifier, forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import Height, OfficeId, Signature
@@ -87,7 +87,7 @@ class ConsensusVerifier:
         """Verify in bulk unless one of these offices has changed its key."""
         if self._keys.consensus_key_changed_at.keys().isdisjoint(offices):
             return self._first.forged(purpose, statement, offices, signatures)
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
         """Return the verifier for the block at this height."""
@@ -125,7 +125,7 @@ class KeyRecordingVerifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Verify one by one, to record each key."""
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "KeyRecordingVerifier":
         """Return self."""

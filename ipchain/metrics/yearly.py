@@ -34,7 +34,7 @@ def extrapolate_year(idle: Fraction | int, busy: Fraction | int, scale: Fraction
     return YearlyUsage(int(idle), max(0, int((busy - idle) * scale)))
 
 
-def forecast_yearly_usage(
+def forecast(
     idle: Mapping[str, Measurement], busy: Mapping[str, Measurement], filings_per_year: int
 ) -> dict[OfficeId, dict[str, YearlyUsage]]:
     """Forecast each office's `storage` and `traffic`, and with `costs` its `processor_time`.

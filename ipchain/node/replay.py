@@ -19,7 +19,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Effect
 from ipchain.errors import EncodingError, UsageError
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import find_forged_one_by_one
+from ipchain.identity.keys import forged_one_by_one
 from ipchain.names import Height, Micros, OfficeId, Signature
 from ipchain.node.host import Input, deliver_input
 from ipchain.node.keys.event_keys import unpack_event_keys as unpacked_keys
@@ -176,7 +176,7 @@ class _RecordedVerifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """The recorded results."""
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "_RecordedVerifier":
         """The verifier for another height."""

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from ipchain.identity.key_changes import RotateKey
 from ipchain.identity.key_history import Renewal
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Verifier, find_forged_one_by_one, is_signed_with_key
+from ipchain.identity.keys import Verifier, forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.names import Height, OfficeId
 from ipchain.office.config import OfficeConfig
@@ -47,7 +47,7 @@ class _RenewedVerifier(Struct, frozen=True):
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
         return self if height > self.after else replace(self, before=self.before.about(height), accepts_old=True)

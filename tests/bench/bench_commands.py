@@ -46,12 +46,13 @@ def timed(module, name):
     setattr(module, name, call)
 
 timed(ipchain.cli.play, "run")
-timed(ipchain.experiment.runner, "measure")
+measure = "measure_run" if hasattr(ipchain.experiment.runner, "measure_run") else "measure"
+timed(ipchain.experiment.runner, measure)
 report = "write_run_folder" if hasattr(ipchain.cli.play, "write_run_folder") else "file_run"
 timed(ipchain.cli.play, report)
 code = main()
 with open("phases.json", "w") as file:
-    json.dump([spent["run"] - spent["measure"], spent["measure"], spent[report]], file)
+    json.dump([spent["run"] - spent[measure], spent[measure], spent[report]], file)
 sys.exit(code)
 """
 """The command, with the processor time of run, measure and report. It also works with the release."""

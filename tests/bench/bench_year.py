@@ -11,7 +11,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from ipchain.experiment.runner import run
-from ipchain.metrics.yearly import forecast_yearly_usage
+from ipchain.metrics.yearly import forecast
 from ipchain.scenario.loader import parse
 
 STORY = "ipchain: 1\ntitle: A year\noffices: [EM, JP, US, AU, GB, CH]\nconsensus: raft\nexpect: [always: same-ledger]\n"
@@ -35,7 +35,7 @@ def main():
         f"{used.ru_utime + used.ru_stime:.0f} s, {used.ru_maxrss / 1e3:.0f} MB of memory, {disk / 1e6:.0f} MB of disk"
     )
     busy = measured(LOAD % "6 / min, model: evenly-spaced" + "duration: 410 s")
-    year = forecast_yearly_usage(measured("duration: 110 s"), busy, 137 * 365)
+    year = forecast(measured("duration: 110 s"), busy, 137 * 365)
     for name in ("storage", "traffic"):
         played = next(one["detail"] for one in summary["metrics"] if one["name"] == f"office_{name}")
         for office, amount in played.items():

@@ -21,7 +21,7 @@ import ipchain
 from ipchain.experiment.runner import run
 from ipchain.live.processes import world
 from ipchain.live.processes.broker_proxy import BrokerProxy
-from ipchain.metrics.yearly import forecast_yearly_usage
+from ipchain.metrics.yearly import forecast
 from ipchain.names import HOUR, SECOND, YEAR
 from ipchain.node.broker.program import Make, find_program
 from ipchain.node.storage.quarantine_marks import DATABASE, LOG
@@ -78,7 +78,7 @@ def forecast_errors(model, seed, seconds=4 * HOUR // SECOND):
     one_in_ten_seconds = YEAR / (10 * SECOND) / sum(FILINGS.values())
     idle, busy = played(100, 0, seed), played(400, one_in_ten_seconds, seed, "evenly-spaced")
     long = played(seconds, 1, seed + 1_000)
-    year = forecast_yearly_usage(idle, busy, round(long["throughput"].value * YEAR / SECOND))
+    year = forecast(idle, busy, round(long["throughput"].value * YEAR / SECOND))
     return {
         name: furthest({office: year[office][name].total for office in year}, long[f"{name}_per_year"].detail)
         for name in year["EM"]

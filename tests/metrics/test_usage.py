@@ -9,7 +9,7 @@ import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.metrics.table import build_metric
-from ipchain.metrics.yearly import YearlyUsage, forecast_yearly_usage
+from ipchain.metrics.yearly import YearlyUsage, forecast
 from ipchain.names import SECOND, YEAR
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
 from ipchain.problems import ScenarioError
@@ -157,13 +157,13 @@ def test_a_wrong_amount_is_explained(text, code, meant):
 def test_a_forecast_adds_the_filings_of_a_year_to_its_idle_time(busy):
     idle, figures = measured(played(FOUR)), measured(busy)
     played_per_year = figures["final_entries"].value * YEAR / (30 * SECOND)
-    year = forecast_yearly_usage(idle, figures, int(played_per_year))["QN"]
+    year = forecast(idle, figures, int(played_per_year))["QN"]
     assert year["traffic"].idle == idle["traffic_per_year"].detail["QN"]
     for name, cost in year.items():
         assert cost.total == pytest.approx(figures[f"{name}_per_year"].detail["QN"], abs=1)
-    assert forecast_yearly_usage(idle, idle, 0)["QN"]["traffic"] == YearlyUsage(year["traffic"].idle, 0)
+    assert forecast(idle, idle, 0)["QN"]["traffic"] == YearlyUsage(year["traffic"].idle, 0)
     with pytest.raises(ValueError, match="no filing"):
-        forecast_yearly_usage(idle, idle, 1)
+        forecast(idle, idle, 1)
 
 
 @pytest.mark.slow

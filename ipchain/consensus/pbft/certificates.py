@@ -22,7 +22,7 @@ from ipchain.consensus.pbft.statements import (
     vote_statement,
 )
 from ipchain.encoding import digest_of
-from ipchain.identity.keys import Verifier, find_forged_one_by_one
+from ipchain.identity.keys import Verifier, forged_one_by_one
 from ipchain.identity.roster import Membership
 from ipchain.names import Digest, Height, OfficeId
 
@@ -156,7 +156,7 @@ class CachingVerifier:
         count = len(offices)
         if self._new.issuperset(zip(offices, (purpose,) * count, (statement,) * count, signatures, strict=True)):
             return ()
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
         """Return this verifier if no key has changed since that height, else an uncached one."""

@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Signer, Verifier, find_forged_one_by_one, is_signed_with_key
+from ipchain.identity.keys import Signer, Verifier, forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, KeyRecordingVerifier
 from ipchain.ledger.key_registry import KeyRegistry
@@ -82,7 +82,7 @@ class FrameVerifier:
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of invalid signatures, checked one by one: every frame has one signature."""
-        return find_forged_one_by_one(self, purpose, statement, offices, signatures)
+        return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "FrameVerifier":
         """Return this verifier: frames do not depend on a block's height."""
