@@ -207,7 +207,8 @@ class PathReader:
     def read(self, file: str, number: int, record: object) -> Row:
         """Read one record into a row. Raises UnreadableRegister if it is too deep or has too many distinct paths."""
         self._file = file
-        self._hits_by_field = hits_by_field = {}
+        hits_by_field: dict[str, list[PathMatch]] = {}
+        self._hits_by_field = hits_by_field
         self.root.records += 1
         self._walk(self.root, record, ())
 
