@@ -250,8 +250,8 @@ def _parse_time(moment: str | int, end_us: Micros) -> Micros:
             raise UsageError(f"{time_us.message}; {time_us.note}")
     else:
         number = to_python_value(moment)
-        is_float = isinstance(number, float) and isfinite(number)  # a mean or a quantile of times is a float
-        time_us = int(number) if is_float else require_int(moment, "a time in us")
+        # A mean or a quantile of times is a float.
+        time_us = int(number) if isinstance(number, float) and isfinite(number) else require_int(moment, "a time in us")
     if not 0 <= time_us <= end_us:
         raise UsageError(f"the run goes from 0 to {format_run_time(end_us)} ({end_us} us); {moment!r} lies outside")
     return time_us

@@ -106,8 +106,8 @@ def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None =
     `verifier` has the offices' public keys. If `folds` (the metrics' accumulators) are given, `limit` and `eventually`
     expectations read from them, so feed them the run before asking for any verdict.
     """
-    office_names = {office.code: office.name for office in scenario.offices}
-    party_names = {party.id: party.name for party in scenario.parties}
+    office_names: dict[str, str] = {office.code: office.name for office in scenario.offices}
+    party_names: dict[str, str] = {party.id: party.name for party in scenario.parties}
     names = DisplayNames(office_names, party_names)
 
     requested_guarantees = {
@@ -137,7 +137,7 @@ def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None =
 
 def _build_tracker_guarantees(names: set[str], scenario: Scenario, verifier: Verifier) -> dict[str, Guarantee]:
     """Build those of the named guarantees that can share a tracker. None can if the ledger is refounded."""
-    guarantees = {
+    guarantees: dict[str, Guarantee] = {
         name: GUARANTEES[name](scenario, verifier)
         for name in _TRACKER_GUARANTEES
         if name in names and not has_refounding(scenario)

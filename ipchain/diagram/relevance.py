@@ -160,7 +160,7 @@ class HeightAtStake:
         key = id(send.message)
         if key not in self._digests_by_message:
             parts = () if isinstance(send.message, Relay) else [part for _, part in walk(send.message)]
-            batches = {part.digest for part in parts if isinstance(part, Batch)}
+            batches: set[bytes] = {part.digest for part in parts if isinstance(part, Batch)}
             other_digests = {part for part in parts if isinstance(part, bytes) and len(part) == DIGEST_BYTES}
             self._digests_by_message[key] = batches, other_digests
         return self._digests_by_message[key]

@@ -12,6 +12,7 @@ from starlette.responses import HTMLResponse, Response
 from ipchain.gateway.answers import Block, Entry, Right, Status
 from ipchain.gateway.refusals import Problem
 from ipchain.gateway.routes import Call, fetch_status, search_rights
+from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import BlockInfo, MemberInfo
 from ipchain.office.used_references import ListedEntry
@@ -61,7 +62,7 @@ async def serve_page(call: Call) -> Response:
 async def _build_search_results(call: Call, query: str, say: SectionLocalizer) -> Content:
     """Search for rights. A right whose name is exactly the query comes first."""
     matches, next_offset = await search_rights(call, 0, MAX_SEARCH_RESULTS)
-    exact_match = await call.office.read(query, call.on)
+    exact_match = await call.office.read(RightId(query), call.on)
     rights = {match.view.right: Right.of(match) for match in (exact_match, *matches) if match.view}
     note = say("first-found", count=len(rights)) if next_offset else ""
     if not rights:

@@ -67,7 +67,8 @@ def find_missing_fields(places: SourceFields) -> Iterator[ImportIssue]:
         if field == "status" and is_status_known:
             continue
         available_fields = (*places.fields, *dict(places.hints.columns))
-        if not sufficient_fields.isdisjoint(available_fields) or getattr(places.hints, field, ""):
+        fixed_value = getattr(places.hints, field, "")
+        if fixed_value or not sufficient_fields.isdisjoint(available_fields):
             continue
 
         candidates = places.likely(field)

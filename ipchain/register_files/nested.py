@@ -217,7 +217,7 @@ def find_records_node(node: PathNode, hints: Hints, *, repeats: bool = False) ->
 
 def _find_fields(nodes: Sequence[PathNode], depth: int, hints: Hints) -> set[str]:
     """Find the fields that these nodes would hold, if a record began `depth` steps below the root."""
-    fields = set()
+    fields: set[str] = set()
     for node in nodes:
         steps = node.steps[depth:]
         fields.update(field for field, column in hints.columns if path_matches(split_alternatives(column)[0], steps))

@@ -415,8 +415,8 @@ def complete_steps(steps: Sequence[Step], scenario: Scenario) -> tuple[Step, ...
 
 def _add_captions(scenario: Scenario) -> Scenario:
     """Generate a caption for each step, fault and expectation for which the file gives none."""
-    office_names = {office.code: office.name for office in scenario.offices}
-    party_names = {party.id: party.name for party in scenario.parties}
+    office_names: dict[str, str] = {office.code: office.name for office in scenario.offices}
+    party_names: dict[str, str] = {party.id: party.name for party in scenario.parties}
     names = DisplayNames(office_names, party_names)
 
     steps = tuple(

@@ -19,7 +19,7 @@ from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.questions import encode_question
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node
-from ipchain.scenario.yaml.writing import format_inline_yaml
+from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section
 from ipchain.workbench.slot_errors import build_slot_error
@@ -64,7 +64,7 @@ def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | No
     if all(problem.code == IGNORED_OPTION_CODE for problem in question_problems):
         return Loaded(Scenario(story), tuple(remarks), set_aside)
 
-    valid_questions = [encode_question(question) for question in story.ask]
+    valid_questions: list[YamlData] = [encode_question(question) for question in story.ask]
     overrides = (*story.overrides, f"ask={format_inline_yaml(valid_questions)}")
     return Loaded(load_text(text, source.path, files, overrides=overrides), tuple(remarks), set_aside)
 

@@ -106,7 +106,7 @@ class RegisterRules(TrackedGuarantee):
             LastDayShown: self._check_last_day,
         }
         if self._deposits is not None:
-            deposit_handlers = dict.fromkeys((ContentsTried, DepositShown, StepDecided), self._check_deposit)
+            deposit_handlers: Handlers = dict.fromkeys((ContentsTried, DepositShown, StepDecided), self._check_deposit)
             self.handlers = {**self.handlers, **deposit_handlers}
         if not all(profile.has(clauses.CHALLENGES) for profile in profiles.values()):
             self.handlers = {}

@@ -90,6 +90,7 @@ class RunLaw:
         if receipt is not None and (not entry.right or entry.right in self._named_rights):
             self.receipts[entry.right or entry.reference].append((entry, receipt))
 
+        right_ids: list[str]
         if entry.verb == "import":
             right_ids = sorted(self._imported_rights)
         elif entry.right in self._named_rights:

@@ -107,7 +107,7 @@ def render_framed_page(
     if with_glossary:
         bodies = [body for _, _, body in rendered_sections]
         plain_text = re.sub(r"<[^>]*>", " ", " ".join((first, *bodies)))
-        blocks = [Finding(words.say("glossary.lead")), glossary.build_glossary(plain_text, words.language)]
+        blocks: list[Block] = [Finding(words.say("glossary.lead")), glossary.build_glossary(plain_text, words.language)]
         glossary_section = PageSection("glossary", words.say("glossary.title"), blocks, on_paper=False)
         rendered_sections.append(render_section(glossary_section, blocks))
 
