@@ -47,8 +47,13 @@ BUNDLED = ("libsodium", "libsodium-wrappers", "preact", "yaml")
 """The packages of npm whose code is in the folder, beside Pyodide."""
 PYTHON = ("ipchain", "libraries", "stdlib")
 """The parts that the browser runs."""
-UNUSED = re.compile(r"/tests/|-linux-|/RECORD$|^ipchain/(gateway/|report/page/\w+/network\.)")
-"""Files that the browser has no use for: tests, Linux code, lists of files, and the gateway with its page."""
+UNUSED = re.compile(
+    r"/tests/|-linux-|/RECORD$"
+    r"|^ipchain/(cli/|gateway/|search/|testing/|experiment/validation/|report/validation\.|report/page/\w+/network\.)"
+    r"|^(_pyrepl|unittest|xmlrpc|wsgiref|pydoc|pdb|doctest|mailbox|imaplib)[/.]"
+)
+"""Files that the browser has no use for: tests, Linux code, lists of files, the parts of ipchain that only commands
+use, and the standard library's development tools and mail and RPC modules."""
 
 Make = Callable[[Path], None]
 """Writes a part into an empty folder."""

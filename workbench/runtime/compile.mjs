@@ -11,8 +11,7 @@ import compileall, py_compile, re
 
 # These stay source: a simulation in the browser seldom imports them, if ever.
 RARE = re.compile(
-    "^/folder/(networkx|_pyrepl|unittest|xmlrpc|wsgiref|pydoc|pdb|doctest|_pydecimal|_pydatetime|_pyio|mailbox|imaplib"
-    "|encodings/(cp|mac_|iso)|ipchain/(cli|node|live|testing|exploration|experiment/(fuzz|validation)))"
+    "^/folder/(networkx|_pydecimal|_pydatetime|_pyio|encodings/(cp|mac_|iso)|ipchain/(node|live))"
 )
 compileall.compile_dir(
     "/folder",
