@@ -167,7 +167,7 @@ def keys_spelt_in(source, section):
         match node:
             case ast.Constant(str(text)) if KEY.fullmatch(text):
                 yield text
-            case ast.Call(ast.Name("say") | ast.Attribute(_, "_say"), [key, *_]) if section:
+            case ast.Call(ast.Name("say" | "advice_sentence") | ast.Attribute(_, "_say"), [key, *_]) if section:
                 yield from (f"{section}.{name}" for name in literals(key) if "." not in name)
             case ast.Call(ast.Attribute(ast.Name("say"), "table"), _, columns):
                 yield from (f"{section}.{one.arg.replace('_', '-')}" for one in columns if one.arg != "attributes")

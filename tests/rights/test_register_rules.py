@@ -90,8 +90,9 @@ def test_it_imports_only_actions_and_facts_from_the_registers():
     files = [file for file in Path(second_reading.__file__).parent.glob("*.py") if file.stem != "lifecycle"]
     nodes = [node for file in files for node in ast.walk(ast.parse(file.read_text(encoding="utf-8")))]
     names = {f"{node.module}.{one.name}" for node in nodes if isinstance(node, ast.ImportFrom) for one in node.names}
-    forms = ("actions", "legal_profile.", "calendar.ClosingDays", "calendar.latest_day", "law.law_in")
-    forms += ("licences.Licence", "crossing.LicenceTerms", "crossing.Tokens", "record_items.", "clauses")
+    forms = ("actions", "legal_profile.", "calendar.ClosingDays", "calendar.compute_latest_legal_date")
+    forms += ("law.parse_law_version",)
+    forms += ("licences.Licence", "crossing.LicenceTerms", "crossing.FlatTitle", "record_items.", "clauses")
     allowed = tuple(f"ipchain.rights.{name}" for name in forms)
 
     assert {name for name in names if name.startswith("ipchain.rights") and not name.startswith(allowed)} == set()
