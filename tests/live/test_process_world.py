@@ -99,7 +99,7 @@ def test_processes_enter_what_simulated_offices_enter(scenario, played):
 
 @pytest.mark.slow
 def test_each_start_has_the_same_random_stream_as_in_a_simulation(played, recordings):
-    """The streams follow from the start number, which also names the recording (`config_at_start`)."""
+    """The streams follow from the start number, which also names the recording (`build_start_config`)."""
     starts = Counter(event.office for event in events(played, OfficeStarted))
     simulated = {f"{office}-{start}" for office, often in starts.items() for start in range(1, often + 1)}
 

@@ -96,7 +96,7 @@ def test_names_with_markup_and_escapes_are_text_in_every_chart():
 
 
 def test_the_check_for_covered_text_finds_two_labels_at_one_place():
-    """Planted fault: the tick that `axis_below` would leave out is put back."""
+    """Planted fault: the tick that `draw_x_axis` would leave out is put back."""
     figure = charts_of("split")[0]
     name = next(one for one in elements(figure, "text") if one.text == "EM")
     second = f'<text x="{name.get("x")}" y="{name.get("y")}" dominant-baseline="central">XX</text>'
