@@ -321,6 +321,9 @@ class LegalProfile(Struct, frozen=True):
                 return _as_fact(getattr(self.madrid, key, None))
         return None
 
+    # The released names.
+    transitions_of = list_transitions
+
 
 def _as_fact(field: object) -> Fact[Any] | None:
     return field if isinstance(field, Fact) else None

@@ -394,7 +394,7 @@ class Placement:
             self._check_recognition(details, ledger, steps)
             return
 
-        own_offices = self._offices_by_ledger[ledger]
+        own_offices = self._offices_by_ledger.get(ledger, ())  # an unknown ledger has been reported already
         extends_abroad = step.word == "extend" and not set(details.values("to", str)) <= set(own_offices)
         if step.word == "move" or extends_abroad:
             self._crossing_ids.add(_get_id(step))
