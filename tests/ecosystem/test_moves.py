@@ -373,6 +373,7 @@ def test_every_report_of_a_single_move_says_that_rights_are_territorial(tmp_path
     files = [tmp_path / "runs" / "one-1" / name for name in (*REPORTS, "ledgers/east/report.html")]
 
     assert code == 0
-    assert re.match(r'Did JPO take over the title to "mark"\?\nYes.*\n.*went from "west" to JPO on "east"', said)
+    assert said.startswith('Did JPO take over the title to "mark"?\nYes')
+    assert re.search(r'\n  because +.*went from "west" to JPO on "east"', said)
     for report in (said, *(file.read_text(encoding="utf-8") for file in files)):
         assert TERRITORIAL_NOTE in report
