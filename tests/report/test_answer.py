@@ -445,7 +445,7 @@ def test_the_oracle_catches_a_hidden_failure(change):
 def test_every_clause_of_the_catalogue_is_used():
     """By its key, or by the fixed beginning of a key that the code puts together."""
     whole, beginnings = set(), set()
-    for path in Path(ipchain.answers.__file__).parents[2].rglob("*.py"):
+    for path in Path(ipchain.answers.__file__).parents[1].rglob("*.py"):
         if "sentences.clauses" in (source := path.read_text(encoding="utf-8")) or path.name in {
             "legal_effect.py",
             "clauses.py",
