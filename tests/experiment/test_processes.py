@@ -107,9 +107,9 @@ def output_of(*words, cwd=None):
 def test_a_script_forks_where_that_is_safe_and_its_workers_end_when_it_dies(before, forks):
     script = f"""
 import ctypes, os
-from ipchain.experiment.comparisons.workers import WorkerPool, each
+from ipchain.experiment.comparisons.workers import WorkerPool, map_in_parallel
 {before}
-results = each(eval, ["'ctypes' in __import__('__main__').__dict__"] * 9, WorkerPool(2))
+results = map_in_parallel(eval, ["'ctypes' in __import__('__main__').__dict__"] * 9, WorkerPool(2))
 print(next(results), flush=True)
 os._exit(0)
 """

@@ -193,10 +193,10 @@ def test_more_confidence_and_widening_make_wider_intervals():
 def test_the_same_runs_and_stream_give_the_same_interval_under_two_hash_seeds():
     told = f"""\
 from ipchain.random_streams import RandomStream
-from ipchain.metrics.bootstrap import estimate
-from ipchain.metrics.paired_difference import compare
-print(estimate({EVEN!r}, RandomStream(1, "x")))
-print(compare(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}}, RandomStream(1, "y")))
+from ipchain.metrics.bootstrap import compute_estimate
+from ipchain.metrics.paired_difference import compare_paired
+print(compute_estimate({EVEN!r}, RandomStream(1, "x")))
+print(compare_paired(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}}, RandomStream(1, "y")))
 """
     one, other = (
         subprocess.run(
