@@ -131,17 +131,19 @@ def open_cipher(
     role = KeyRole.READING
     names = FolderOnDisk(folder).names()
     keys = consortium.history.keys_at(role, consortium.epochs[-1])
-    secrets = []
+    secret_keys = []
     if office in keys and (KEY_FILES[role] in names or NEXT_KEY_FILES[role] in names):
-        secrets.append(_open_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys))
+        secret_keys.append(_open_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys))
 
     # Keys changed on the ledger are stored beside the first; each decrypts the texts of its period.
     later_files = list_later_key_files(FolderOnDisk(folder), role)
     other_files = [*_list_former_files(FolderOnDisk(folder)), *later_files]
     if later_files and KEY_FILES[role] in names:
         other_files.append(KEY_FILES[role])
-    secrets += [open_file(folder, name, network, office, role, passphrase, test_keys=test_keys) for name in other_files]
-    return SealingCipher(office, network, tuple(secrets), keys)
+    secret_keys += [
+        open_file(folder, name, network, office, role, passphrase, test_keys=test_keys) for name in other_files
+    ]
+    return SealingCipher(office, network, tuple(secret_keys), keys)
 
 
 def _open_current_key(
