@@ -226,7 +226,7 @@ COSTLY = ("measure_all_pairs", "crossings", "measure_divergence", "losses", "pre
 def test_limits_metrics_and_page_compute_each_measure_once(monkeypatch):
     calls = count_calls(monkeypatch, *COSTLY)
     collect_run_data(run(read(SMOOTH + LIMITS)))
-    assert sorted(calls) == list(COSTLY)
+    assert sorted(calls) == sorted(COSTLY)
 
 
 def test_a_run_without_metrics_computes_only_what_its_limit_names(monkeypatch):

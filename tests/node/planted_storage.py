@@ -101,7 +101,7 @@ def names_not_synced():
 @contextmanager
 def names_read_from_memory():
     """What a killed process has named is believed to be on the disk."""
-    honest = opening.room.take
+    honest = opening.room.ensure_reserve
 
     def take(place, limits):
         honest(place, limits)
